@@ -1,6 +1,6 @@
 /**
- * What firms get from an initiative: services, business encounters, networks and help with new markets. It also records
- * their needs and the deals that follow.
+ * What firms get from an initiative: services, events, networks and help with new markets. It also records their needs and
+ * the deals that follow.
  */
 @ApplicationModule(
         allowedDependencies = {

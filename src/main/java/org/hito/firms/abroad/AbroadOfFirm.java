@@ -11,7 +11,7 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
-/** On the page of a firm stands its way abroad, market by market. */
+/** Shows a firm's progress in each foreign market on its page. */
 @Component
 @Order(6)
 class AbroadOfFirm implements AboutOrganisation {

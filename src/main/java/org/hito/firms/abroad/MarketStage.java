@@ -1,11 +1,11 @@
 package org.hito.firms.abroad;
 
-/** How far a firm has come in a market abroad. */
+/** A firm's stage in a foreign market. */
 public enum MarketStage {
-    /** It wants to sell there, or does so no more. */
+    /** The firm wants to sell there, or has stopped selling there. */
     NOT_YET,
     FIRST_SALE,
     REGULAR,
-    /** With a distributor, a branch or people of its own. */
+    /** The firm has a distributor, a branch or its own staff there. */
     ESTABLISHED
 }

@@ -10,11 +10,11 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.i18n.LocaleContextHolder;
 
 /**
- * One step of a firm in a market abroad.
+ * A stage that a firm reached in a foreign market.
  *
- * @param market country by its two letters of ISO 3166
- * @param evidence what shows it, in words
- * @param help what of the initiative helped, null for nothing
+ * @param market the two-letter ISO 3166 country code
+ * @param evidence a description of the evidence
+ * @param help the initiative's service, project or event that helped, or null
  */
 public record MarketStep(
         UUID id,
@@ -29,8 +29,8 @@ public record MarketStep(
         Instant at) {
 
     /**
-     * @param kind of thing, such as {@code SERVICE}
-     * @param name as it was called on that day
+     * @param kind such as {@code SERVICE}
+     * @param name its name when the step was recorded
      */
     public record Help(String kind, UUID id, String name) {}
 

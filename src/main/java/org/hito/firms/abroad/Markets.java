@@ -11,7 +11,7 @@ import org.hito.register.RecordStore;
 import org.hito.register.Register;
 import org.springframework.stereotype.Component;
 
-/** Where firms stand abroad, for the team of their initiative and the auditor. */
+/** Reads the progress of firms in foreign markets, for the initiative's team and auditors. */
 @Component
 public class Markets {
 
@@ -31,14 +31,14 @@ public class Markets {
         return store.where("it.initiative = ?" + NEWEST, initiative);
     }
 
-    /** The last step of each firm in each market: where it stands. */
+    /** Returns the latest step of each firm in each market. */
     public static List<MarketStep> standing(Collection<MarketStep> newestFirst) {
         Map<List<Object>, MarketStep> last = new LinkedHashMap<>();
         newestFirst.forEach(it -> last.putIfAbsent(List.of(it.firm().id(), it.market()), it));
         return List.copyOf(last.values());
     }
 
-    /** Steps of a firm in initiatives whose work the acting person sees. */
+    /** Returns a firm's steps in the initiatives whose work the current user may see. */
     public List<MarketStep> ofFirm(UUID organisation) {
         return ofItself(organisation).stream()
                 .collect(Collectors.groupingBy(MarketStep::initiative, LinkedHashMap::new, Collectors.toList()))
@@ -49,7 +49,7 @@ public class Markets {
                 .toList();
     }
 
-    /** All of them, for the firm itself. */
+    /** Returns all steps of a firm, for the firm's own view. */
     List<MarketStep> ofItself(UUID organisation) {
         return store.where("it.organisation = ?" + NEWEST, organisation);
     }

@@ -45,7 +45,7 @@ public class RecordMarketStep extends AddRecord<Initiative, MarketStep> {
     private static final String FIRM = "firm";
     private static final String NOTHING = "NOTHING";
 
-    /** What lies between kind and id of what helped. */
+    /** Separates the kind from the id in an option of the field for what helped. */
     private static final String OF = ":";
 
     private final Participation participation;
@@ -82,7 +82,7 @@ public class RecordMarketStep extends AddRecord<Initiative, MarketStep> {
         return form.choosingIfOffered(FIRM, target.parameter(FIRM));
     }
 
-    /** Countries in the order of the reader's language, without the own one. */
+    /** Returns all countries except Colombia, sorted in the user's language. */
     static List<FormOption> markets() {
         Locale reader = LocaleContextHolder.getLocale();
         return Stream.of(Locale.getISOCountries())

@@ -3,13 +3,16 @@ package org.hito.firms.abroad;
 import java.util.List;
 import java.util.UUID;
 
-/** Whatever an initiative does for firms can have helped one abroad: who knows of such things implements this. */
+/**
+ * Lists an initiative's activities of one kind, such as services, that a user can name as having helped a firm in a foreign
+ * market.
+ */
 public interface WhatHelped {
 
     /** Such as {@code SERVICE}, with a text {@code WhatHelped.<KIND>}. */
     String kind();
 
-    /** What an initiative has done or does, the newest first, for whoever records something in it. */
+    /** Returns the initiative's past and current activities, newest first, for a user who may record in it. */
     List<Thing> of(UUID initiative);
 
     record Thing(UUID id, String name) {}

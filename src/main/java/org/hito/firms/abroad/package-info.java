@@ -1,4 +1,7 @@
-/** The way of firms abroad (Q25): where each stands by market, since when, and what of the initiative helped. */
+/**
+ * Export readiness (Q25): each firm's stage in each foreign market, since when, and which of the initiative's activities
+ * helped.
+ */
 @NamedInterface("abroad")
 @NullMarked
 package org.hito.firms.abroad;

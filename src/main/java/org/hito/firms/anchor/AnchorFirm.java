@@ -10,28 +10,28 @@ import org.hito.firms.need.Need;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A firm and those that it pulls, as it was recorded at one time.
+ * One version of an anchor firm's record, with the smaller firms that it helps to grow ("pulls").
  *
- * @param version from 1 on; the highest one counts
- * @param pulls none where it pulls nobody any more
- * @param person who recorded it so
+ * @param version starts at 1; the highest is current
+ * @param pulls empty if it is no longer an anchor
+ * @param person who recorded this version
  */
 public record AnchorFirm(
         UUID id, int version, UUID initiative, Need.Firm firm, List<Pull> pulls, UUID person, Instant at) {
 
     /**
-     * @param what it is about, in words
-     * @param yearly Colombian pesos a year, or null where there is no money or nobody knows
+     * @param what a description of the relationship
+     * @param yearly Colombian pesos per year; null if unknown or if no money is involved
      */
     public record Pull(Need.Firm firm, PullKind kind, @Nullable String what, @Nullable BigDecimal yearly) {}
 
-    /** Pesos a year, as far as they are known. */
+    /** Returns the sum of the known amounts, in pesos per year. */
     @JsonProperty
     public BigDecimal yearly() {
         return pulls.stream().map(Pull::yearly).filter(Objects::nonNull).reduce(BigDecimal.ZERO, BigDecimal::add);
     }
 
-    /** How many firms it pulls; one may be pulled in several things. */
+    /** Counts the distinct linked firms; one firm may have several links. */
     public long firms() {
         return pulls.stream().map(it -> it.firm().id()).distinct().count();
     }

@@ -11,7 +11,7 @@ import org.hito.platform.NotFound;
 import org.hito.platform.past.Past;
 import org.springframework.stereotype.Component;
 
-/** Anchor firms as they are read: what firms buy from each other is for the team of the initiative and for the auditor. */
+/** Reads anchor firms. Trade between firms is visible only to the initiative's team and auditors. */
 @Component
 public class AnchorFirms implements SubjectLoader<AnchorFirm> {
 
@@ -29,25 +29,25 @@ public class AnchorFirms implements SubjectLoader<AnchorFirm> {
         this.past = past;
     }
 
-    /** Those that pull others today, by name. */
+    /** Returns the anchor firms that currently have linked firms, sorted by name. */
     public List<AnchorFirm> of(UUID initiative) {
         access.atWork(initiative);
         return table.of(initiative).stream().filter(it -> !it.pulls().isEmpty()).toList();
     }
 
-    /** Where a firm pulls or is pulled, as far as the acting person sees it. */
+    /** Returns the records in which a firm is the anchor or a linked firm, limited to those that the current user may see. */
     List<AnchorFirm> withFirm(UUID organisation) {
         return table.withFirm(organisation).stream()
                 .filter(it -> sees(it.initiative()))
                 .toList();
     }
 
-    /** All of that, for the firm itself. */
+    /** The same without an access check, for the firm's own view. */
     List<AnchorFirm> allWithFirm(UUID organisation) {
         return table.withFirm(organisation);
     }
 
-    /** Every version of one, the last first; for others it does not exist. */
+    /** Returns all versions, newest first. Users without access get "not found". */
     public List<AnchorFirm> versions(UUID id) {
         return past.there("business_anchor", id, () -> known(id));
     }
@@ -60,7 +60,7 @@ public class AnchorFirms implements SubjectLoader<AnchorFirm> {
         return versions;
     }
 
-    /** Whether the acting person reads them there. */
+    /** Whether the current user may read the initiative's anchor firms. */
     public boolean sees(UUID initiative) {
         Sight sight = access.sight(initiatives.get(initiative));
         return sight == Sight.TEAM || sight == Sight.AUDIT;

@@ -17,8 +17,8 @@ import org.hito.organisation.register.ChainLink;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who pulls whom, drawn like the map of the cluster: what goes into the chain on the left, what comes out on the right, and anchor
- * firms between both. All lengths are in units of the drawing.
+ * The layout of the diagram of anchor firms and their linked firms. As in the cluster map, suppliers are on the left and
+ * outlets on the right, with anchor firms between. All lengths are in drawing units.
  */
 public record AnchorMap(int width, int height, List<Box> boxes, List<Line> lines) {
 
@@ -32,13 +32,13 @@ public record AnchorMap(int width, int height, List<Box> boxes, List<Line> lines
     private static final int THINNEST = 2;
     private static final int THICKEST = 12;
 
-    /** Links of the chain after the anchor: the others come before it. */
+    /** The chain links that come after the anchor. All others come before it. */
     private static final Set<ChainLink> AFTER = Set.of(ChainLink.DISTRIBUTION, ChainLink.COMPLEMENTARY_PRODUCT);
 
-    /** Where a firm stands. */
+    /** The column in which a firm is drawn. */
     enum Column {
         BEFORE(MARGIN, STEP),
-        /** Apart from each other, for what goes between them. */
+        /** Spaced more widely, to leave room for the lines between anchors. */
         ANCHOR((WIDTH - BOX_WIDTH) / 2, 2 * STEP),
         AFTER(WIDTH - MARGIN - BOX_WIDTH, STEP);
 
@@ -51,7 +51,7 @@ public record AnchorMap(int width, int height, List<Box> boxes, List<Line> lines
         }
     }
 
-    /** @param name as it fits; {@code title} is all of it */
+    /** @param name shortened to fit; {@code title} is the full name */
     public record Box(UUID firm, String name, String title, int x, int y, int width, int height, boolean anchor) {
 
         int middle() {
@@ -60,12 +60,12 @@ public record AnchorMap(int width, int height, List<Box> boxes, List<Line> lines
     }
 
     /**
-     * @param thickness by pesos a year
-     * @param title who pulls whom
+     * @param thickness grows with the pesos per year
+     * @param title the names of the anchor and the linked firm
      */
     public record Line(int x1, int y1, int x2, int y2, int thickness, String title) {}
 
-    /** @param links place in the chain of firms, where it is known */
+    /** @param links each firm's chain link, if known */
     static AnchorMap of(List<AnchorFirm> anchors, Map<UUID, ChainLink> links) {
         Map<Column, Set<Need.Firm>> columns = columns(anchors, links);
         int tallest = columns.entrySet().stream()
@@ -122,7 +122,7 @@ public record AnchorMap(int width, int height, List<Box> boxes, List<Line> lines
         return new Box(it.id(), name, it.name(), column.x, y, BOX_WIDTH, BOX_HEIGHT, column == Column.ANCHOR);
     }
 
-    /** One for each pair, as thick as all that goes between them. */
+    /** Draws one line per pair of firms, as thick as their total yearly amount. */
     private static List<Line> lines(List<AnchorFirm> anchors, Map<UUID, Box> boxes) {
         BigDecimal most = anchors.stream()
                 .flatMap(it -> sums(it).values().stream())

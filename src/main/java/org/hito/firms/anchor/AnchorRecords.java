@@ -8,7 +8,7 @@ import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
 import org.springframework.stereotype.Component;
 
-/** Declares anchor firms and the firms that they pull along. */
+/** Declares anchor firms and their linked firms. */
 @Component
 class AnchorRecords implements RecordDeclaration {
 

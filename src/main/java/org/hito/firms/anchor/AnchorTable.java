@@ -9,7 +9,7 @@ import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Rows of anchor firms; what was recorded once stays. */
+/** SQL access to anchor firms. Stored versions are never changed. */
 @Component
 class AnchorTable {
 
@@ -34,7 +34,7 @@ class AnchorTable {
         this.jdbc = jdbc;
     }
 
-    /** As they stand, by name. */
+    /** Returns the current versions, sorted by name. */
     List<AnchorFirm> of(UUID initiative) {
         return jdbc.sql(SELECT + " WHERE a.initiative = ?" + LAST)
                 .param(initiative)
@@ -42,7 +42,7 @@ class AnchorTable {
                 .list();
     }
 
-    /** Those that pull a firm or are that firm, as they stand, in whatever initiative. */
+    /** Returns the current versions, in any initiative, in which the firm is the anchor or a linked firm. */
     List<AnchorFirm> withFirm(UUID organisation) {
         return jdbc.sql(SELECT
                         + """
@@ -55,7 +55,7 @@ class AnchorTable {
                 .list();
     }
 
-    /** Every version, the last one first; none of what is not there. */
+    /** Returns all versions, newest first; empty for an unknown id. */
     List<AnchorFirm> versions(UUID id) {
         return jdbc.sql(SELECT + " WHERE a.id = ? ORDER BY a.version DESC")
                 .param(id)
@@ -63,7 +63,7 @@ class AnchorTable {
                 .list();
     }
 
-    /** Of two who change the same version one is told that it has moved on. */
+    /** If two users change the same version, the second gets a conflict error. */
     void add(AnchorFirm it) {
         try {
             jdbc.sql(

@@ -8,7 +8,7 @@ import org.hito.organisation.register.ActorRegister;
 import org.hito.organisation.register.ChainLink;
 import org.springframework.stereotype.Component;
 
-/** Draws anchor firms of an initiative, each firm at the place in the chain that the register knows. */
+/** Builds the diagram of an initiative's anchor firms, placing each firm by its chain link in the register. */
 @Component
 public class DrawAnchors {
 

@@ -1,14 +1,14 @@
 package org.hito.firms.anchor;
 
-/** In what an anchor firm pulls another one. */
+/** The way in which an anchor firm helps another firm to grow. */
 public enum PullKind {
-    /** It buys from it what it works with. */
+    /** The anchor buys its inputs from the firm. */
     INPUT,
     SERVICE,
-    /** It sells what the other one makes, or the other way round. */
+    /** One of the two sells what the other makes. */
     DISTRIBUTION,
-    /** It asks for a standard, and the other one comes up to it. */
+    /** The anchor requires a standard, and the firm rises to meet it. */
     STANDARD,
-    /** It teaches it, or lends it what it has. */
+    /** The anchor trains the firm or lends it resources. */
     KNOW_HOW
 }

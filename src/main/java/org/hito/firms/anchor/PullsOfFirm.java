@@ -16,7 +16,7 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
-/** On the page of a firm stands whom it pulls, and who pulls it. */
+/** Shows on a firm's page its anchor firms, and the firms for which it is an anchor. */
 @Component
 @Order(5)
 class PullsOfFirm implements AboutOrganisation {
@@ -36,7 +36,7 @@ class PullsOfFirm implements AboutOrganisation {
         return section(anchors.withFirm(organisation.id()), organisation.id(), it -> "/anchors/" + it.id());
     }
 
-    /** Of an anchor that pulls it a firm reads its own line and no other. */
+    /** In its own view, a firm sees only its own link to an anchor, not those of other firms. */
     @Override
     public Optional<Section> toItself(Organisation organisation) {
         return section(anchors.allWithFirm(organisation.id()), organisation.id(), it -> null);

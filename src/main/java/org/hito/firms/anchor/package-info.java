@@ -1,4 +1,4 @@
-/** Anchor firms: which others each one pulls, in what and how much (Q34). */
+/** Anchor firms: which firms each one helps to grow, how and by how much (Q34). */
 @NamedInterface("anchor")
 @NullMarked
 package org.hito.firms.anchor;

@@ -25,7 +25,7 @@ import org.hito.platform.StateMoved;
 import org.hito.spreadsheet.upload.Upload;
 import org.hito.spreadsheet.upload.UploadStore;
 
-/** Marks the firms of an uploaded list as present. Unknown firms are added as they are at the door, and no mail is sent. */
+/** Marks the firms of an uploaded list as present. Unknown firms are added as at check-in, and no mail is sent. */
 @CommandRoute(
         name = "confirm-attendance-import",
         summary = "Record the attendance of the firms in an uploaded list; 409 if it changes nothing",

@@ -148,7 +148,7 @@ public class CheckCommitments implements FormCommand<FollowedCommitment, None>, 
         return one == null ? other == null : other != null && one.compareTo(other) == 0;
     }
 
-    /** The answers to a task, row by row. */
+    /** Records the task's answers, one row per commitment. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void told(UUID ask, CheckCommitmentsForm form) {
         List<FollowedCommitment> asked = commitments.asked(ask);

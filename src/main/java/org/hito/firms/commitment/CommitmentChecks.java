@@ -19,7 +19,10 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Once the day of commitments has passed a task asks the director what became of them: one for all of the same day. */
+/**
+ * Gives the director a task to record the results of commitments whose end date has passed. One task covers all that are due
+ * on the same day.
+ */
 @Component
 public class CommitmentChecks {
 
@@ -49,7 +52,7 @@ public class CommitmentChecks {
         this.clock = clock;
     }
 
-    /** Each initiative by itself; a second node finds them asked. */
+    /** Handles each initiative separately. A second instance finds that the checks already exist. */
     @Scheduled(initialDelayString = "25m", fixedDelayString = "1h")
     public void ask() {
         Map<UUID, List<UUID>> due = table.due(calendar.today()).stream()
@@ -85,12 +88,12 @@ public class CommitmentChecks {
         return table.askedAt(ask);
     }
 
-    /** Its own task is done. */
+    /** Closes a check whose task was completed. */
     void settled(UUID ask) {
         table.close(ask, clock.instant());
     }
 
-    /** A task that has nothing left to ask goes. */
+    /** Ends the checks whose commitments all have a result. */
     void told(UUID initiative) {
         for (UUID ask : table.open(initiative)) {
             List<UUID> asked = table.asked(ask);

@@ -27,7 +27,7 @@ import org.hito.platform.Cursor;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Declares the commitments of actors and their results. */
+/** Declares the commitments of participants and their results. */
 @Component
 class CommitmentRecords implements RecordDeclaration {
 
@@ -111,7 +111,7 @@ class CommitmentRecords implements RecordDeclaration {
         return List.of(
                 made("actor.commitment-recorded", ""),
                 made("actor.commitment-dropped", " WHERE dropped"),
-                // one that was dropped has nobody any more once its actor has left
+                // a dropped commitment has no organisation once its participant has left
                 new Comparison(
                                 COMMITMENT,
                                 Set.of("actor.commitment-recorded"),
@@ -140,7 +140,7 @@ class CommitmentRecords implements RecordDeclaration {
                         (event, value) -> event.equals(value) ? KEPT.get(event) : value));
     }
 
-    /** No entry names them by id: each is one of those that were told in its initiative. */
+    /** The entries have no commitment id, so each row must match one of the entries of its initiative. */
     private Comparison made(String event, String which) {
         return new Comparison(
                         COMMITMENT,

@@ -1,10 +1,10 @@
 package org.hito.firms.commitment;
 
-/** Where a commitment stands today. */
+/** The current status of a commitment. */
 public enum CommitmentStanding {
-    /** Its day has not come, or it has none. */
+    /** Its end date has not passed, or it has none. */
     RUNNING,
-    /** Its day has passed, and nobody has said what became of it. */
+    /** Its end date has passed, and no result is recorded. */
     TO_TELL,
     KEPT,
     PARTLY_KEPT,

@@ -13,13 +13,13 @@ import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Rows of what became of commitments, and of the tasks that ask for it. */
+/** SQL access to the results of commitments, and to the checks that request them. */
 @Component
 class CommitmentTable {
 
     private record Told(UUID commitment, Result result) {}
 
-    /** A commitment that is to be asked about. */
+    /** A commitment whose result is due. */
     record Due(UUID commitment, UUID initiative) {}
 
     private static final Rows<Told> TOLD = Rows.of(Told.class);
@@ -31,7 +31,7 @@ class CommitmentTable {
         this.jdbc = jdbc;
     }
 
-    /** The last word on each of these on which there is one. */
+    /** Returns the latest result of each commitment that has one. */
     Map<UUID, Result> results(Collection<UUID> commitments) {
         return jdbc
                 .sql(
@@ -64,7 +64,7 @@ class CommitmentTable {
                 .update();
     }
 
-    /** Commitments whose day has passed, on which there is no word and about which nobody was asked. */
+    /** Returns the commitments past their end date that have neither a result nor a check. */
     List<Due> due(LocalDate today) {
         return jdbc.sql(
                         """
@@ -80,7 +80,7 @@ class CommitmentTable {
                 .list();
     }
 
-    /** False where another node has asked about one of them meanwhile. */
+    /** Returns false if another instance has already started a check for one of them. */
     boolean ask(UUID ask, UUID initiative, List<UUID> commitments, Instant now) {
         jdbc.sql("INSERT INTO business_commitment_ask (id, initiative, asked_at) VALUES (?, ?, ?)")
                 .params(ask, initiative, Timestamp.from(now))
@@ -113,7 +113,7 @@ class CommitmentTable {
                 .toInstant();
     }
 
-    /** In the order of the rows. */
+    /** Returns the check's commitments in the order of the form's rows. */
     List<UUID> asked(UUID ask) {
         return jdbc.sql("SELECT commitment FROM business_commitment_asked WHERE ask = ? ORDER BY position")
                 .param(ask)

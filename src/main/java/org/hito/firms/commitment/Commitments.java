@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Commitments and their results, for whoever sees the initiative's register. A commitment of money shows who is in debt, so it is
- * only for the team and auditors.
+ * Reads commitments and their results, for users who may see the initiative's register. A commitment of money shows who is
+ * in debt, so it is only for the team and auditors.
  */
 @Component
 public class Commitments implements SubjectLoader<FollowedCommitment> {
@@ -53,13 +53,13 @@ public class Commitments implements SubjectLoader<FollowedCommitment> {
         this.past = past;
     }
 
-    /** By the name of who made them. */
+    /** Sorted by the organisation's name. */
     public List<FollowedCommitment> of(UUID initiative) {
         access.visible(initiative);
         return followed(made.of(initiative).stream().filter(this::isReadable).toList());
     }
 
-    /** Those of an organisation that the acting person sees. */
+    /** Returns the organisation's commitments that the current user may see. */
     List<FollowedCommitment> ofOrganisation(UUID organisation) {
         return followed(made.ofOrganisation(organisation).stream()
                 .filter(it -> access.seesMoreThanName(initiatives.get(it.initiative())))
@@ -67,12 +67,12 @@ public class Commitments implements SubjectLoader<FollowedCommitment> {
                 .toList());
     }
 
-    /** All of an organisation, for itself. */
+    /** Returns all commitments of an organisation, for its own view. */
     List<FollowedCommitment> allOfOrganisation(UUID organisation) {
         return followed(made.ofOrganisation(organisation));
     }
 
-    /** For those who do not see its initiative it does not exist. */
+    /** Users who may not see its initiative get "not found". */
     public FollowedCommitment get(UUID id) {
         return past.there("actor_commitment", id, () -> known(id));
     }
@@ -86,7 +86,7 @@ public class Commitments implements SubjectLoader<FollowedCommitment> {
         return followed(List.of(found)).get(0);
     }
 
-    /** Those that a task asks about, in the order of its rows. */
+    /** Returns the commitments of a check, in the order of the form's rows. */
     List<FollowedCommitment> asked(UUID ask) {
         return followed(
                 table.asked(ask).stream().map(it -> made.find(it).orElseThrow()).toList());

@@ -36,7 +36,7 @@ class CommitmentsBeside implements BesideOverview, OpenAtEnd {
                 "/initiatives/" + initiative.id() + "/commitments"));
     }
 
-    /** One line for those that run and one for those of which nobody has said what became of them; each names who made them. */
+    /** One line for running commitments and one for expired ones without a result. Each names the organisations. */
     @Override
     public List<Open> openAtEnd(UUID initiative) {
         List<FollowedCommitment> all = commitments.of(initiative);

@@ -18,7 +18,7 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
-/** On the page of an organisation stands what it committed to, and what became of it. */
+/** Shows an organisation's commitments and their results on its page. */
 @Component
 @Order(2)
 class CommitmentsOfOrganisation implements AboutOrganisation {
@@ -49,7 +49,7 @@ class CommitmentsOfOrganisation implements AboutOrganisation {
                 it -> line(it, note(it, true), "/initiatives/" + it.initiative() + "/commitments"));
     }
 
-    /** What the team wrote about it is for the team. */
+    /** The organisation's own view omits the team's notes. */
     @Override
     public Optional<Section> toItself(Organisation organisation) {
         return section(commitments.allOfOrganisation(organisation.id()), it -> line(it, note(it, false), null));
@@ -66,7 +66,7 @@ class CommitmentsOfOrganisation implements AboutOrganisation {
                         List.of(counted(all))));
     }
 
-    /** How many were kept, once somebody has said so of one. */
+    /** Shows how many were kept once any has a result; until then, their number. */
     private Figure counted(List<FollowedCommitment> all) {
         long kept = all.stream()
                 .filter(it -> it.standing() == CommitmentStanding.KEPT)

@@ -8,10 +8,10 @@ import org.hito.organisation.register.Commitment;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A commitment with what became of it.
+ * A commitment with its status and result.
  *
- * @param by whoever made it
- * @param result the last word on it, or null
+ * @param by the organisation that made it
+ * @param result the latest result, or null
  */
 public record FollowedCommitment(
         UUID id,
@@ -22,9 +22,9 @@ public record FollowedCommitment(
         @Nullable Result result) {
 
     /**
-     * @param hours put in altogether, where it was time
-     * @param amount that came, in the currency of the commitment, where it was money
-     * @param words what happened
+     * @param hours the total hours given, for a commitment of time
+     * @param amount the amount received, in the commitment's currency, for a commitment of money
+     * @param words a description of what happened
      */
     public record Result(
             Kept kept,

@@ -1,6 +1,6 @@
 package org.hito.firms.commitment;
 
-/** Whether somebody did what they had committed to. */
+/** Whether an organisation fulfilled its commitment. */
 public enum Kept {
     YES(CommitmentStanding.KEPT),
     PARTLY(CommitmentStanding.PARTLY_KEPT),

@@ -1,5 +1,6 @@
 /**
- * What became of the commitments of phase I (Q35): kept or not, with hours and money. It owns the model {@code commitment-check}.
+ * The results of the commitments of phase I (Q35): kept or not, with hours and money. Owns the model
+ * {@code commitment-check}.
  */
 @NamedInterface("commitment")
 @NullMarked

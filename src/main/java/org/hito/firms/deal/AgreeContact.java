@@ -13,7 +13,7 @@ import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
 import org.springframework.http.HttpStatus;
 
-/** Records that a firm agreed at an encounter to follow up with another party. */
+/** Records that a firm agreed at a firm event to follow up with another party. */
 @CommandRoute(
         name = "agree-contact",
         summary = "Record a contact that was agreed at an encounter",

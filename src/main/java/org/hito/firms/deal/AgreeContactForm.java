@@ -1,9 +1,9 @@
 package org.hito.firms.deal;
 
 /**
- * Two that go on with one another.
+ * The form data for two parties that agreed to follow up.
  *
- * @param firm id of a firm at the encounter
- * @param other by name
+ * @param firm the id of a firm at the event
+ * @param other the other party's name
  */
 public record AgreeContactForm(String firm, String other, String agreed) {}

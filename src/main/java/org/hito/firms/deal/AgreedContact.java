@@ -4,5 +4,5 @@ import java.time.Instant;
 import java.util.UUID;
 import org.hito.firms.need.Need;
 
-/** Two that met at an encounter and go on with one another. */
+/** An agreement between two parties at a firm event to follow up. */
 public record AgreedContact(UUID id, Need.Firm firm, Party other, String agreed, Instant at) {}

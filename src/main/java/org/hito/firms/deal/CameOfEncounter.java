@@ -11,7 +11,7 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
-/** Where firms agreed on something or sold something, there was an encounter. */
+/** Reports agreed contacts and deals as proof that a firm event took place. */
 @Component
 @Order(2)
 class CameOfEncounter implements ProofOfEncounter {

@@ -18,7 +18,7 @@ import org.hito.workflow.task.FormPrefill;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Corrects or removes a contact that was agreed at an encounter. */
+/** Corrects or removes a contact that was agreed at a firm event. */
 @CommandRoute(
         name = "correct-contact",
         summary = "Correct or remove an agreed contact",

@@ -2,7 +2,7 @@ package org.hito.firms.deal;
 
 import org.jspecify.annotations.Nullable;
 
-/** A contact as it really was agreed; all but reason and act is null where there was none. */
+/** The corrected values of an agreed contact. For a removal, everything except the action and the reason is null. */
 public record CorrectContactForm(
         CorrectResult.Action action,
         @Nullable String firm,

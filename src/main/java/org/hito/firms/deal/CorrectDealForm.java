@@ -5,9 +5,9 @@ import java.time.LocalDate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A deal as it really was; all but reason and act is null where there was none.
+ * The corrected values of a deal. For a removal, everything except the action and the reason is null.
  *
- * @param buyer null too where the firm never said to whom it sold, as is {@code what}
+ * @param buyer also null, like {@code what}, if the firm did not name the buyer
  */
 public record CorrectDealForm(
         CorrectResult.Action action,

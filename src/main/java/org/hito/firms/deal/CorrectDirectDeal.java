@@ -20,7 +20,10 @@ import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
 
-/** Corrects or removes a direct deal. It has its own route, because the response of {@link CorrectDeal} always names an encounter. */
+/**
+ * Corrects or removes a direct deal. It has its own route, because the response of {@link CorrectDeal} always names a firm
+ * event.
+ */
 @CommandRoute(
         name = "correct-direct-deal",
         summary = "Correct or remove a sale without an event",

@@ -22,7 +22,7 @@ import org.hito.workflow.task.FormPrefill;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Corrects or removes a result of an encounter, and stores its previous values with the reasons.
+ * Corrects or removes a result of a firm event, and stores its previous values with the reasons.
  *
  * @param <T> the type of result
  * @param <F> its form
@@ -31,7 +31,7 @@ public abstract class CorrectResult<T, F extends CorrectResult.Correction>
         implements FormCommand<CorrectResult.Recorded<T>, EncounterChange>,
                 SubjectLoader<CorrectResult.Recorded<T>>,
                 Edit<CorrectResult.Recorded<T>> {
-    /** What is done with it, and why. */
+    /** The action to take and its reason. */
     interface Correction {
         Action action();
 
@@ -43,7 +43,7 @@ public abstract class CorrectResult<T, F extends CorrectResult.Correction>
         REMOVE
     }
 
-    /** A result and the encounter that it belongs to. */
+    /** A result and the firm event that it belongs to. */
     public record Recorded<T>(Encounter encounter, UUID id, T result) {}
 
     private final About about;
@@ -161,6 +161,6 @@ public abstract class CorrectResult<T, F extends CorrectResult.Correction>
     /** The values for the audit log. */
     abstract Map<String, @Nullable Object> terms(T it);
 
-    /** By the keys of the form, in their order. */
+    /** Returns the values by form key, in the form's order. */
     abstract Map<String, @Nullable String> answers(T it);
 }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param encounter null unless the channel is EVENT, as is {@code encounterName}
  * @param buyer null if the firm reported only the amount
  * @param amount in that currency: nothing is converted
- * @param byFirm whether the firm reported it in the follow-up of an encounter
+ * @param byFirm whether the firm reported it in the follow-up of a firm event
  */
 @Schema(name = "InitiativeDeal")
 public record Deal(

@@ -9,7 +9,7 @@ import org.hito.firms.need.Contentment;
 import org.hito.platform.CommunityCalendar;
 import org.springframework.stereotype.Component;
 
-/** What firms say of encounters when they are asked afterwards. */
+/** Supplies the ratings that firms gave after firm events as engagement signals. */
 @Component
 class DealEvents implements FirmEvents {
 

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Component;
 
-/** Declares deals, and the contacts that firms agreed at an encounter. */
+/** Declares deals, and the contacts that firms agreed at a firm event. */
 @Component
 class DealRecords implements RecordDeclaration {
 
@@ -125,7 +125,7 @@ class DealRecords implements RecordDeclaration {
                                         "business.deal-removed"),
                                 DEAL_TERMS + ") AS \"terms:json\" FROM encounter_deal t")
                         .alwaysEntered(),
-                // earlier versions did not say which one an entry is about
+                // entries from earlier versions do not identify the contact
                 came(
                         DealTrail.CONTACT,
                         Set.of("business.contact-agreed", "business.contact-corrected", "business.contact-removed"),

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Rows of what came of encounters; firms that were merged are told by the one that stays. */
+/** SQL access to deals, agreed contacts and feedback on firm events. A merged firm is resolved to the surviving one. */
 @Component
 class DealTable {
 
@@ -44,10 +44,10 @@ class DealTable {
         this.jdbc = jdbc;
     }
 
-    /** What a firm said of an encounter. */
+    /** A firm's rating of a firm event. */
     record Opinion(UUID firm, Contentment content, Instant at) {}
 
-    /** Newest first, as all that follow. */
+    /** Newest first, like the following queries. */
     List<Deal> of(UUID encounter) {
         return ReadOnce.read(new Of(encounter), () -> jdbc.sql(DEALS + " WHERE d.encounter = ?" + NEWEST)
                 .param(encounter)
@@ -107,7 +107,7 @@ class DealTable {
                 .list();
     }
 
-    /** @param question that the firm answered by it, or null */
+    /** @param question the follow-up question that the firm answered with this deal, or null */
     void add(Deal it, @Nullable UUID question, @Nullable UUID person) {
         Party buyer = it.buyer();
         jdbc.sql(
@@ -190,13 +190,13 @@ class DealTable {
         jdbc.sql("DELETE FROM encounter_contact WHERE id = ?").param(id).update();
     }
 
-    /** Null where there is none such. */
+    /** Returns null if there is none. */
     @Nullable
     UUID encounterOfDeal(UUID id) {
         return encounter("SELECT encounter FROM encounter_deal WHERE id = ? AND encounter IS NOT NULL", id);
     }
 
-    /** Null where there is none such. */
+    /** Returns null if there is none. */
     @Nullable
     UUID encounterOfContact(UUID id) {
         return encounter("SELECT encounter FROM encounter_contact WHERE id = ?", id);

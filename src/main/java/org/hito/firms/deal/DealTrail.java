@@ -9,7 +9,7 @@ import org.hito.firms.encounter.Encounter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** What the history of an initiative tells of contacts and deals. */
+/** Writes the audit entries about agreed contacts and deals. */
 @Component
 class DealTrail {
 
@@ -20,7 +20,7 @@ class DealTrail {
     static final String DIRECT_CORRECTED = "business.direct-deal-corrected";
     static final String DIRECT_REMOVED = "business.direct-deal-removed";
 
-    /** All that was agreed, as it stands from then on. */
+    /** The key for the complete terms after the change. */
     static final String TERMS = "terms";
 
     private final Trail trail;

@@ -40,19 +40,19 @@ public class Deals {
         return deals.stream().collect(Collectors.toMap(Deal::currency, Deal::amount, BigDecimal::add, TreeMap::new));
     }
 
-    /** In the order in which they were told. */
+    /** In the order in which they were recorded. */
     public List<AgreedContact> contacts(UUID encounter) {
         return table.contacts(encounters.get(encounter).id());
     }
 
-    /** What a firm sold in initiatives whose work the acting person sees. */
+    /** Returns a firm's sales in the initiatives whose work the current user may see. */
     public List<Deal> ofSeller(UUID firm) {
         return allOfSeller(firm).stream()
                 .filter(it -> encounters.sees(it.initiative()))
                 .toList();
     }
 
-    /** The same in all initiatives, for the firm itself. */
+    /** Returns the sales in all initiatives, for the firm's own view. */
     List<Deal> allOfSeller(UUID firm) {
         return table.ofSeller(firm);
     }

@@ -10,7 +10,10 @@ import java.util.UUID;
 import org.hito.form.FieldError;
 import org.jspecify.annotations.Nullable;
 
-/** The answers of the forms that record and correct a direct deal. Only a correction has an action and grounds; a removal has nothing else. */
+/**
+ * The answers of the forms that record and correct a direct deal. Only a correction has an action and a reason; a removal
+ * has nothing else.
+ */
 record DirectDealForm(
         CorrectResult.@Nullable Action action,
         @Nullable DealChannel channel,

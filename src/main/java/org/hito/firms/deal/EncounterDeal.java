@@ -10,7 +10,7 @@ import org.hito.firms.need.Need;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A sale that resulted from an encounter.
+ * A sale that resulted from a firm event.
  *
  * @param buyer null if the firm reported only the amount
  * @param amount in that currency: nothing is converted

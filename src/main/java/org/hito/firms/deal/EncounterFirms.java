@@ -16,7 +16,7 @@ import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.springframework.stereotype.Component;
 
-/** Of whom something can be told at an encounter, and whom a name means. */
+/** Provides the firms for which results can be recorded at a firm event, and resolves the other party's name. */
 @Component
 class EncounterFirms {
 
@@ -32,7 +32,7 @@ class EncounterFirms {
         this.team = team;
     }
 
-    /** Leave to record what comes of it, once it has begun and unless it is called off. */
+    /** The permission to record results: the event must have begun and must not be called off. */
     Permission permission(Encounter it) {
         return team.permission(it.initiative())
                 .unless(it.status() == EncounterStatus.CALLED_OFF, () -> new StateMoved("problem.encounter-called-off"))
@@ -40,7 +40,7 @@ class EncounterFirms {
                 .unless(encounters.guests(it.id()).isEmpty(), () -> new StateMoved("problem.nobody-there"));
     }
 
-    /** Those who were there first. */
+    /** Lists the guests, those who attended first. */
     List<FormOption> options(Encounter it) {
         List<Guest> guests = encounters.guests(it.id());
         return java.util.stream.Stream.concat(
@@ -55,14 +55,14 @@ class EncounterFirms {
         return new Need.Firm(firm, organisations.name(firm));
     }
 
-    /** What is wrong where a firm is named as its own other side. */
+    /** Returns an error if a firm is named as its own other party. */
     List<FieldError> withItself(UUID initiative, String firm, String field, String other) {
         return UUID.fromString(firm).equals(party(initiative, other).id())
                 ? List.of(new FieldError(field, "option", java.util.Map.of("kind", "itself")))
                 : List.of();
     }
 
-    /** Whom the register does not know is kept by name: buyers come from everywhere. */
+    /** A party that is not in the register is stored by name only, because buyers can be anyone. */
     Party party(UUID initiative, String name) {
         UUID known = register.meant(initiative, name).orElse(null);
         return new Party(known, known == null ? name.strip() : organisations.name(known));

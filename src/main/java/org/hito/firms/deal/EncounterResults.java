@@ -17,16 +17,16 @@ import org.hito.firms.encounter.Guest;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** What the encounters of an initiative brought in sum, by year, encounter or firm. Every currency stands by itself. */
+/** Sums the results of an initiative's firm events by year, event or firm. Each currency has its own total. */
 @Component
 public class EncounterResults {
 
     /**
-     * One year, encounter or firm.
+     * One year, event or firm.
      *
-     * @param path of its page, null for a year
-     * @param present how many firms were there, or of a firm, at how many encounters it was
-     * @param sold by currency
+     * @param path its page; null for a year
+     * @param present the number of attending firms; for a firm, the number of events it attended
+     * @param sold the sales by currency
      */
     @Schema(name = "EncounterResult")
     public record Row(
@@ -40,7 +40,7 @@ public class EncounterResults {
         this.encounters = encounters;
     }
 
-    /** Years and encounters newest first, firms by name. */
+    /** Sorts years and events newest first, and firms by name. */
     public List<Row> of(UUID initiative, ResultsBy by) {
         Map<String, Sum> sums = new HashMap<>();
         Map<UUID, Encounter> all = new HashMap<>();

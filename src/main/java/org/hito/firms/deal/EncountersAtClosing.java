@@ -39,7 +39,10 @@ class EncountersAtClosing implements OpenAtEnd {
                 .toList();
     }
 
-    /** Its end ends the tasks too, so whoever closes the initiative tells those whom no mail reaches. */
+    /**
+     * Also names the firms that cannot be mailed. Closing ends all tasks, so the user who closes the initiative must call
+     * them.
+     */
     private String open(Encounter it) {
         String open = text("encounter.open", it.name(), moments.day(it.firstDay()));
         List<String> toCall = encounters.guests(it.id()).stream()

@@ -4,8 +4,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The other side of a contact or a deal.
+ * The other party of an agreed contact or a deal.
  *
- * @param id null for somebody whom the register does not know
+ * @param id null if it is not in the register
  */
 public record Party(@Nullable UUID id, String name) {}

@@ -16,7 +16,7 @@ import org.springframework.http.HttpStatus;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Records a sale that resulted from an encounter. */
+/** Records a sale that resulted from a firm event. */
 @CommandRoute(
         name = "record-deal",
         summary = "Record a sale that resulted from an encounter",

@@ -4,10 +4,10 @@ import java.math.BigDecimal;
 import java.time.LocalDate;
 
 /**
- * Who sold what to whom.
+ * The form data for recording a sale.
  *
- * @param seller id of a firm at the encounter
- * @param buyer by name
+ * @param seller the id of a firm at the event
+ * @param buyer the buyer's name
  */
 public record RecordDealForm(
         String seller, String buyer, String what, BigDecimal amount, String currency, LocalDate day) {}

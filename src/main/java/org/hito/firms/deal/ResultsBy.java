@@ -1,6 +1,6 @@
 package org.hito.firms.deal;
 
-/** Side by side with what results stand. */
+/** How the results of firm events are grouped. */
 public enum ResultsBy {
     YEAR,
     ENCOUNTER,

@@ -30,7 +30,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Asks firms some time after an encounter what they sold by it since, and keeps what they say. */
+/** Asks firms, some time after a firm event, what they have sold as a result, and stores their answers. */
 @Component
 public class Sales implements FirmAsk {
 
@@ -74,9 +74,10 @@ public class Sales implements FirmAsk {
     }
 
     /**
-     * Nobody while the initiative rests: that waits. Whoever was there is asked, and where nobody stood at the door whoever said that it comes or is known to have met somebody.
+     * Asks the firms that attended. If there was no check-in, asks those that accepted or are known to have met someone.
+     * Postponed while the initiative is on hold.
      *
-     * @return whether they are asked once more
+     * @return whether they will be asked again
      */
     @Transactional(propagation = Propagation.MANDATORY)
     public boolean askAll(UUID encounter) {
@@ -153,7 +154,7 @@ public class Sales implements FirmAsk {
                 .collect(Collectors.toMap(FirmQuestion::id, it -> Objects.requireNonNull(names.get(it.encounter()))));
     }
 
-    /** The encounter, and what is known already: nobody tells the same twice. */
+    /** Shows the event and the sales already recorded, so that the firm does not report them twice. */
     @Override
     public List<Told> told(FirmQuestion question) {
         Encounter it = encounter(question);

@@ -37,7 +37,7 @@ class SoldByFirm implements AboutOrganisation {
         return told(deals.ofSeller(organisation.id()), Deal::page);
     }
 
-    /** A firm reads all that it sold; encounters are pages of the team. */
+    /** A firm sees all its sales, but without links, because event pages are for the team. */
     @Override
     public Optional<Section> toItself(Organisation organisation) {
         return told(deals.allOfSeller(organisation.id()), it -> null);

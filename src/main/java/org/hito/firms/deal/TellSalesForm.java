@@ -6,10 +6,10 @@ import org.hito.firms.need.RecordNeedForm.Reached;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a firm says some time after an encounter: two questions.
+ * A firm's answers to the two follow-up questions after a firm event.
  *
- * @param reached whether a firm that was called said anything
- * @param sold since it was last asked
+ * @param reached whether the firm answered, if it was called
+ * @param sold the sales since it was last asked
  */
 public record TellSalesForm(
         @Nullable Reached reached,

@@ -1,4 +1,4 @@
-/** What comes of encounters: contacts agreed, what firms sold, asked about again for a year, and the results in sum. */
+/** The results of firm events: agreed contacts, sales, a year of follow-up questions, and the totals. */
 @NamedInterface("deal")
 @NullMarked
 package org.hito.firms.deal;

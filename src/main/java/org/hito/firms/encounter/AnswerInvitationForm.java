@@ -4,11 +4,11 @@ import org.hito.firms.need.RecordNeedForm.Reached;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a firm says to an invitation.
+ * A firm's reply to an invitation.
  *
- * @param reached whether a firm that was called said anything
- * @param who comes
- * @param wish what it looks for or offers
+ * @param reached whether the firm answered, if it was called
+ * @param who who will attend
+ * @param wish what the firm seeks or offers
  */
 public record AnswerInvitationForm(
         @Nullable Reached reached, @Nullable GuestAnswer coming, @Nullable String who, @Nullable String wish) {}

@@ -15,7 +15,7 @@ import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
 
-/** Calls an encounter off, until its first day. The firms are notified and its tasks end. */
+/** Calls off a firm event, up to its first day. The firms are notified and its tasks end. */
 @CommandRoute(
         name = "call-off-encounter",
         summary = "Cancel an encounter, no later than its first day",

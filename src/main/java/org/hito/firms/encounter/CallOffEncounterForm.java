@@ -1,4 +1,4 @@
 package org.hito.firms.encounter;
 
-/** Why an encounter does not take place, which firms read too. */
+/** The reason for calling off a firm event. The firms see it too. */
 public record CallOffEncounterForm(String grounds) {}

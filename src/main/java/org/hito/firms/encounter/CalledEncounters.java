@@ -7,7 +7,7 @@ import org.hito.form.FormOption;
 import org.hito.platform.CommunityCalendar;
 import org.springframework.stereotype.Component;
 
-/** Encounters that are ahead may be what a firm needs. */
+/** Offers upcoming firm events as possible answers to a firm's need. */
 @Component
 class CalledEncounters implements EncountersAhead {
 

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Changes the dates, the place or the texts of an open encounter, and notifies the firms. */
+/** Changes the dates, the place or the texts of an open firm event, and notifies the firms. */
 @CommandRoute(
         name = "change-encounter",
         summary = "Change an encounter and notify the firms that are coming",
@@ -75,7 +75,7 @@ public class ChangeEncounter implements FormCommand<Encounter, Encounter>, Edit<
         return FormPrefill.of(data);
     }
 
-    /** Permitted until the encounter is concluded. */
+    /** Permitted until the event is concluded. */
     @Override
     public Permission permission(Encounter it) {
         return team.permission(it.initiative()).unless(!it.open(), () -> new StateMoved("problem.encounter-over"));

@@ -5,10 +5,10 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How an encounter is from now on.
+ * The new details of a firm event.
  *
- * @param lastDay null where it takes one day
- * @param grounds that firms read too
+ * @param lastDay null for a one-day event
+ * @param grounds the reason, which the firms see too
  */
 public record ChangeEncounterForm(
         String name,

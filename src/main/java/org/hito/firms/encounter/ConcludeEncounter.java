@@ -17,7 +17,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Says how an encounter went, or that it did not take place: then nobody waits for an answer any more. */
+/** Records how a firm event went, or that it did not take place, and closes its open invitations. */
 @Component
 public class ConcludeEncounter {
 
@@ -52,7 +52,7 @@ public class ConcludeEncounter {
         this.processes = processes;
     }
 
-    /** What is wrong with saying that it did not take place: whoever was seen there, or sold something, is named. */
+    /** Rejects the answer "did not take place" if firms checked in or made sales there. The error names them. */
     public List<FieldError> notHeld(UUID encounter, String field) {
         String proof = proof(encounter);
         return proof.isEmpty()
@@ -60,7 +60,7 @@ public class ConcludeEncounter {
                 : List.of(new FieldError(field, "option", Map.of("kind", "took-place", "example", proof)));
     }
 
-    /** Who was seen there or sold something, in words; empty where nobody was. */
+    /** Describes who checked in or made a sale; empty if nobody did. */
     String proof(UUID encounter) {
         return proofs.stream().flatMap(it -> it.of(encounter).stream()).collect(Collectors.joining(" "));
     }
@@ -80,8 +80,8 @@ public class ConcludeEncounter {
     }
 
     /**
-     * With its initiative ends what is ahead, unless somebody carries it on; whoever comes is told, before the questions of the
-     * initiative end.
+     * Ends a closed initiative's open events, unless they were handed over. Runs before the initiative's questions to firms
+     * are closed, so that guests are still notified.
      */
     @EventListener
     @Order(Ordered.HIGHEST_PRECEDENCE)
@@ -91,7 +91,7 @@ public class ConcludeEncounter {
             processes.tell(EncounterModel.ENDED, EncounterModel.ID, it.id().toString(), Map.of());
             Settled how = settled.of(event.initiative(), it.id());
             if (it.open() && (how == null || how.fate() != Settled.Fate.HANDED_OVER)) {
-                // where firms were seen there, or sold something, it did take place
+                // an event with check-ins or sales did take place
                 execute(it.id(), !proof(it.id()).isEmpty(), words.text("encounter.ended-with-initiative"));
             }
         }

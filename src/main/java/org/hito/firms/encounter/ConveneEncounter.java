@@ -26,7 +26,7 @@ import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
 import org.springframework.http.HttpStatus;
 
-/** Convenes an encounter and starts its process, which invites the firms and follows up for a year. */
+/** Convenes a firm event and starts its process, which invites the firms and follows up for a year. */
 @CommandRoute(
         name = "convene-encounter",
         summary = "Convene an encounter and invite its firms",

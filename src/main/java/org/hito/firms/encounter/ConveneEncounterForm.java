@@ -6,10 +6,10 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an encounter is for, when and where, and who is invited.
+ * The form data for a new firm event: purpose, dates, place and guests.
  *
- * @param lastDay null where it takes one day
- * @param firms that are invited, by id, where not all are
+ * @param lastDay null for a one-day event
+ * @param firms the ids of the invited firms, unless all are invited
  */
 public record ConveneEncounterForm(
         EncounterKind kind,

@@ -7,11 +7,11 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An occasion on which firms of an initiative meet others to do business.
+ * An event at which an initiative's firms meet others to do business.
  *
- * @param rules for those who take part, or null
- * @param summary how it went, or why it did not take place; null until somebody says so
- * @param timesAsked how often firms were asked afterwards what they sold
+ * @param rules the rules for participants, or null
+ * @param summary how it went, or why it did not take place; null until it is concluded
+ * @param timesAsked the number of sales follow-ups so far
  */
 public record Encounter(
         UUID id,
@@ -53,7 +53,7 @@ public record Encounter(
                 at);
     }
 
-    /** Whether whoever comes need not know of the difference. */
+    /** Whether nothing that guests need to know has changed. */
     boolean sameForGuests(Encounter before) {
         return firstDay.equals(before.firstDay)
                 && lastDay.equals(before.lastDay)

@@ -7,11 +7,11 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was changed about an encounter or about something that came of it.
+ * A recorded change to a firm event or to one of its results.
  *
- * @param name of what was changed
- * @param removed whether it is not there any more
- * @param answers that were changed; of what was removed, all
+ * @param name the name of the changed item
+ * @param removed whether the item was removed
+ * @param answers the changed values; for a removal, all values
  */
 public record EncounterChange(
         UUID id,
@@ -31,8 +31,8 @@ public record EncounterChange(
     }
 
     /**
-     * @param key of the field in its form
-     * @param before null where nothing stood there
+     * @param key the form field's key
+     * @param before null if the field was empty
      */
     @Schema(name = "ChangedAnswer")
     public record ChangedAnswer(String key, @Nullable String before, @Nullable String after) {}

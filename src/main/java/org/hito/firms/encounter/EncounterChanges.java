@@ -19,7 +19,7 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Keeps how something stood before it was put right, and why. */
+/** Stores the changes to firm events and their results, with the previous values and the reason. */
 @Component
 public class EncounterChanges {
     private static final Rows<EncounterChange> ROW = Rows.of(EncounterChange.class);
@@ -38,7 +38,7 @@ public class EncounterChanges {
         this.clock = clock;
     }
 
-    /** The last one first. */
+    /** Newest first. */
     public List<EncounterChange> of(UUID encounter) {
         return jdbc.sql("SELECT * FROM encounter_change WHERE encounter = ? ORDER BY at DESC, id")
                 .param(encounter)
@@ -47,11 +47,11 @@ public class EncounterChanges {
     }
 
     /**
-     * Refuses where nothing changes.
+     * Stores a change, or rejects it if no value differs.
      *
-     * @param before answers by their keys, in the order in which they are read
-     * @param after null where it is removed
-     * @param told which of the things that came of the encounter it is, and how that stands now; empty for the encounter itself
+     * @param before the values by key, in display order
+     * @param after null for a removal
+     * @param told the result's id and current terms, for the audit entry; empty for the event itself
      */
     @Transactional(propagation = Propagation.MANDATORY)
     public EncounterChange keep(

@@ -8,12 +8,12 @@ import org.hito.platform.WorkingDays;
 import org.hito.workflow.task.FormEntries;
 import org.springframework.stereotype.Component;
 
-/** By when something is to be done about an encounter; never before somebody could do it. */
+/** Computes the due dates of a firm event's tasks. A due date is never before the task can be done. */
 @Component
 public class EncounterDeadlines {
-    /** Working days after the last day in which it should be told how it went (ours). */
+    /** The working days after the event's last day in which to conclude it (Hito's own choice). */
     private static final int TO_TELL = 3;
-    /** The form that is filled in before the encounter; the other one comes after it. */
+    /** The form of the task before the event. The other task comes after it. */
     private static final String PLAN = "plan-meetings";
 
     private final FormEntries entries;
@@ -28,7 +28,7 @@ public class EncounterDeadlines {
         this.clock = clock;
     }
 
-    /** Of the task that its model waits for now. */
+    /** Returns the due date of the event's current task. */
     public Instant ofTask(Encounter it) {
         return entries.newestAbout(it.id().toString(), PLAN).isPresent() ? told(it) : before(it, clock.instant());
     }
@@ -39,7 +39,7 @@ public class EncounterDeadlines {
         return days.endOfWorkingDay(TO_TELL, over.isBefore(now) ? now : over);
     }
 
-    /** The day before it begins; what comes up later is for the same day. */
+    /** Returns the end of the day before the event. A task created later is due on the day of its creation. */
     Instant before(Encounter it, Instant since) {
         LocalDate dayBefore = it.firstDay().minusDays(1);
         LocalDate first = calendar.dayOf(since);

@@ -13,7 +13,7 @@ import org.hito.firms.leaving.FirmEvents;
 import org.hito.platform.CommunityCalendar;
 import org.springframework.stereotype.Component;
 
-/** Whoever was at an encounter got something; whoever declined an invitation did not take what it was offered. */
+/** Supplies engagement signals from firm events: attending counts as a benefit, and declining as a rejected offer. */
 @Component
 class EncounterEvents implements FirmEvents {
 

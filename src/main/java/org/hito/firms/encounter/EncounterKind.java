@@ -1,6 +1,6 @@
 package org.hito.firms.encounter;
 
-/** What kind of occasion it is. */
+/** The kind of a firm event. */
 public enum EncounterKind {
     BUSINESS_ENCOUNTER,
     TRADE_MISSION,

@@ -1,14 +1,14 @@
 package org.hito.firms.encounter;
 
-/** The model that goes with an encounter, whose id is its business key. */
+/** Constants of the firm event's process model. The business key is the event's id. */
 public final class EncounterModel {
 
     public static final String ID = "encounter";
 
-    /** Where it waits for the next day on which firms are asked what they sold. */
+    /** The timer that waits for the next sales follow-up. */
     static final String SALES_DUE = "CatchEvent_SalesDue";
 
-    /** It does not take place, or its initiative is over. */
+    /** The message sent if the event does not take place or its initiative closes. */
     static final String ENDED = "business.encounter-ended";
 
     private EncounterModel() {}

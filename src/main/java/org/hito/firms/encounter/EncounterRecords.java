@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Component;
 
-/** Declares encounters with their guests and meetings. */
+/** Declares firm events with their guests and meetings. */
 @Component
 class EncounterRecords implements RecordDeclaration {
 
@@ -32,7 +32,7 @@ class EncounterRecords implements RecordDeclaration {
     private static final String CONVENED = "business.encounter-convened";
     private static final List<String> ANNOUNCED = List.of("purpose", "place", "agenda", "rules");
 
-    /** How an encounter stands after an entry. */
+    /** The status that each audit event sets. */
     private static final Map<String, EncounterStatus> STANDS = Map.of(
             CONVENED,
             EncounterStatus.CALLED,
@@ -41,7 +41,7 @@ class EncounterRecords implements RecordDeclaration {
             "business.encounter-called-off",
             EncounterStatus.CALLED_OFF);
 
-    /** Whoever was taken off the list and invited again has not answered yet. */
+    /** The reply that each audit event sets. A firm that was removed and invited again has not replied yet. */
     private static final Map<String, String> ANSWERED = Map.of(
             "business.invitation-accepted", GuestAnswer.YES.name(),
             "business.invitation-declined", GuestAnswer.NO.name(),
@@ -141,7 +141,7 @@ class EncounterRecords implements RecordDeclaration {
                         COPY,
                         encounters("status, summary"),
                         EncounterRecords::concluded),
-                // under whatever name a firm that was merged stands on the list, its answer is that of the other since
+                // a merged firm's reply counts for the surviving firm, under whichever name it is listed
                 new Comparison(
                                 "guest",
                                 ANSWERED.keySet(),

@@ -1,8 +1,8 @@
 package org.hito.firms.encounter;
 
-/** What has become of an encounter. */
+/** The stored status of a firm event. */
 public enum EncounterStatus {
-    /** It is ahead or under way. */
+    /** It is upcoming or under way. */
     CALLED,
     TOOK_PLACE,
     CALLED_OFF

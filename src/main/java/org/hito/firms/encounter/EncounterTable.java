@@ -14,7 +14,7 @@ import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Rows of encounters. */
+/** SQL access to firm events. */
 @Component
 class EncounterTable {
 
@@ -58,7 +58,7 @@ class EncounterTable {
 
     private record Known(UUID id) {}
 
-    /** What each is called. */
+    /** Returns the names by id. */
     Map<UUID, String> names(Collection<UUID> ids) {
         return ReadOnce.read(new NamesOf(Set.copyOf(ids)), () -> jdbc
                 .sql("SELECT id, name FROM encounter WHERE id = ANY (?)")
@@ -71,7 +71,7 @@ class EncounterTable {
 
     private record NamesOf(Set<UUID> ids) {}
 
-    /** Whatever changes the firms of an encounter comes one after another. */
+    /** Locks the event, so that changes to its guests happen one at a time. */
     Encounter lock(UUID id) {
         return jdbc.sql("SELECT * FROM encounter WHERE id = ? FOR UPDATE")
                 .param(id)
@@ -79,7 +79,7 @@ class EncounterTable {
                 .single();
     }
 
-    /** The one that begins last first. */
+    /** Sorted by start date, latest first. */
     List<Encounter> of(UUID initiative) {
         return jdbc.sql("SELECT * FROM encounter WHERE initiative = ? ORDER BY first_day DESC, at DESC, id")
                 .param(initiative)

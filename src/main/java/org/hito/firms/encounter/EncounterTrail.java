@@ -10,7 +10,7 @@ import org.hito.firms.need.Need;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** What the history of an initiative tells of encounters. */
+/** Writes the audit entries about firm events. */
 @Component
 class EncounterTrail {
 
@@ -34,7 +34,7 @@ class EncounterTrail {
                 .with("rules", it.rules() == null || it.rules().isBlank() ? null : it.rules()));
     }
 
-    /** @param told which of the things that came of the encounter it is, and how that stands now */
+    /** @param told the changed result's id and current terms */
     void changed(Encounter it, EncounterChange change, Map<String, @Nullable Object> told) {
         TrailEntry entry = about(it, event(change)).with("what", change.name());
         for (ChangedAnswer answer : change.answers()) {

@@ -8,7 +8,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** How an encounter is told, in the reader's language. */
+/** Formats the details of a firm event in the user's language. */
 @Component
 class EncounterWords {
     private static final Pattern ENDED = Pattern.compile("[.!?…:]$");
@@ -32,7 +32,7 @@ class EncounterWords {
         return messages.getMessage(key, args, LocaleContextHolder.getLocale());
     }
 
-    /** Which answers are others now, what stood there before, and why. */
+    /** Describes a change: the new and previous values, and the reason. */
     String changed(EncounterChange it) {
         String answers = it.answers().stream()
                 .map(answer -> text("encounter.answer-of." + answer.key()) + ": " + said(answer))
@@ -45,7 +45,7 @@ class EncounterWords {
         return answer.before() == null ? now : text("encounter.changed-from", now, moments.said(answer.before()));
     }
 
-    /** What somebody typed, before another sentence: few end a line in a form with a full stop. */
+    /** Adds a full stop to typed text that lacks one, so that another sentence can follow. */
     static String sentence(String typed) {
         String text = typed.strip();
         return ENDED.matcher(text).find() ? text : text + ".";

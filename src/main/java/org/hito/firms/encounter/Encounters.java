@@ -19,7 +19,7 @@ import org.hito.platform.past.Past;
 import org.hito.platform.web.Moments;
 import org.springframework.stereotype.Component;
 
-/** Encounters as they are read: firms among themselves are for the team of the initiative and for the auditor. */
+/** Reads firm events. Dealings between firms are visible only to the initiative's team and auditors. */
 @Component
 public class Encounters implements SubjectLoader<Encounter> {
 
@@ -54,25 +54,25 @@ public class Encounters implements SubjectLoader<Encounter> {
         this.past = past;
     }
 
-    /** The one that begins last first. */
+    /** Sorted by start date, latest first. */
     public List<Encounter> of(UUID initiative) {
         access.atWork(initiative);
         return table.of(initiative);
     }
 
-    /** Those with a day between these two, of the initiatives in whose teams the acting person convenes them. */
+    /** Returns the events in a date range that the current user organises as a team member. */
     public List<Encounter> organised(LocalDate from, LocalDate to) {
         return table.organised(currentActor.person(), from, to);
     }
 
-    /** For others it does not exist. */
+    /** Users without access get "not found". */
     public Encounter get(UUID id) {
         return past.there("encounter", "id", id, () -> table.find(id)
                 .filter(it -> sees(it.initiative()))
                 .orElseThrow(Encounters::unknown));
     }
 
-    /** Leave to say what happened there, once it has begun. */
+    /** The permission to record what happened at the event, granted once it has begun. */
     public Permission begun(Encounter it) {
         return Permission.granted()
                 .unless(
@@ -80,7 +80,7 @@ public class Encounters implements SubjectLoader<Encounter> {
                         () -> new StateMoved("problem.encounter-ahead", moments.day(it.firstDay())));
     }
 
-    /** How it stands today, by {@code status.*}: what was called may be under way, or over and nobody has told how it went. */
+    /** Returns the display status, a {@code status.*} key. An open event may be under way, or over but not yet concluded. */
     public String standing(Encounter it) {
         if (!it.open() || calendar.ahead(it.firstDay())) {
             return it.status().name();
@@ -88,22 +88,22 @@ public class Encounters implements SubjectLoader<Encounter> {
         return calendar.past(it.lastDay()) ? "OVER" : "UNDER_WAY";
     }
 
-    /** Whether somebody can still come to it. */
+    /** Whether firms can still attend. */
     public boolean awaited(Encounter it) {
         return it.open() && !calendar.past(it.lastDay());
     }
 
-    /** For its own process and for firms that were invited, who see no more of it than they are told. */
+    /** Loads an event without an access check, for its process and for invited firms, who see only selected details. */
     public Encounter known(UUID id) {
         return table.find(id).orElseThrow(Encounters::unknown);
     }
 
-    /** What they are called, for whoever has their tasks. */
+    /** Returns the names by id, for users who have the events' tasks. */
     public Map<UUID, String> names(Collection<UUID> ids) {
         return table.names(ids);
     }
 
-    /** By name. */
+    /** Sorted by name. */
     public List<Guest> guests(UUID encounter) {
         return guests.of(encounter);
     }
@@ -112,7 +112,7 @@ public class Encounters implements SubjectLoader<Encounter> {
         return meetings.of(encounter);
     }
 
-    /** Whether the acting person sees what firms of an initiative do among themselves. */
+    /** Whether the current user may see the dealings between an initiative's firms. */
     public boolean sees(UUID initiative) {
         Sight sight = access.sight(initiatives.get(initiative));
         return sight == Sight.TEAM || sight == Sight.AUDIT;

@@ -13,7 +13,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** On which days firms are asked again what came of an encounter: after three months and after a year (ours). */
+/** Schedules the sales follow-ups after a firm event: at three months and at one year (Hito's own choice). */
 @Component
 public class FollowUp {
 
@@ -31,12 +31,12 @@ public class FollowUp {
         this.calendar = calendar;
     }
 
-    /** The next day; the last one where all of them have passed. */
+    /** Returns the date of the next follow-up, or of the last one if all are done. */
     public LocalDate next(Encounter it) {
         return it.lastDay().plusMonths(MONTHS.get(Math.min(it.timesAsked(), MONTHS.size() - 1)));
     }
 
-    /** When they are asked; firms are left alone while the initiative rests. */
+    /** Returns when the next follow-up is due; never while the initiative is on hold. */
     public Instant due(Encounter it) {
         return rests(it) ? CommunityCalendar.NEVER : calendar.startOf(next(it));
     }
@@ -45,7 +45,7 @@ public class FollowUp {
         return initiatives.status(it.initiative()) == InitiativeStatus.ON_HOLD;
     }
 
-    /** What came due meanwhile is asked now. */
+    /** Resets the timers, so that follow-ups that fell due during the hold are sent now. */
     @EventListener
     @Transactional(propagation = Propagation.MANDATORY)
     public void on(InitiativeResumed event) {
@@ -59,7 +59,7 @@ public class FollowUp {
         return it.status() == EncounterStatus.TOOK_PLACE && it.timesAsked() < MONTHS.size();
     }
 
-    /** They have been asked; whether they are asked once more. */
+    /** Counts a follow-up as sent and returns whether another remains. */
     @Transactional(propagation = Propagation.MANDATORY)
     public boolean asked(Encounter it) {
         table.asked(it.id());

@@ -7,12 +7,12 @@ import org.hito.firms.need.Need;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A firm that was invited to an encounter or came to it.
+ * A firm that was invited to a firm event or attended it.
  *
- * @param who comes for it, in its own words
- * @param wish what it looks for or offers there
- * @param came null while nobody has said
- * @param markedAt when somebody at the door said so
+ * @param who who attends for the firm, as it wrote
+ * @param wish what it seeks or offers there
+ * @param came null until attendance is recorded
+ * @param markedAt the time of the check-in
  * @param unannounced whether it came without an invitation
  */
 @Schema(name = "EncounterGuest")

@@ -1,6 +1,6 @@
 package org.hito.firms.encounter;
 
-/** What a firm says to an invitation. */
+/** A firm's reply to an invitation. */
 public enum GuestAnswer {
     YES,
     NO

@@ -1,6 +1,6 @@
 package org.hito.firms.encounter;
 
-/** Where a firm stands towards an encounter; what was seen at the door counts before what it had said. */
+/** A guest's status at a firm event. Recorded attendance takes precedence over the reply. */
 public enum GuestStanding {
     INVITED,
     COMING,

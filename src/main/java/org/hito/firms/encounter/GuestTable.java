@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Rows of firms at encounters. Two that were merged since are one, which was there if either was. */
+/** SQL access to the guests of firm events. Merged firms count as one guest, which attended if either did. */
 @Component
 class GuestTable {
 
@@ -30,7 +30,7 @@ class GuestTable {
     private static final String ORDER =
             " ORDER BY g.encounter, f.id, g.came DESC NULLS LAST, g.answered_at DESC NULLS LAST";
 
-    /** Under whatever name it was written. */
+    /** Matches the firm and any firm that was merged into it. */
     private static final String FIRM =
             "firm IN (SELECT id FROM organisation_view WHERE id = :firm OR merged_into = :firm)";
 
@@ -40,7 +40,7 @@ class GuestTable {
         this.jdbc = jdbc;
     }
 
-    /** By name. */
+    /** Sorted by name. */
     List<Guest> of(UUID encounter) {
         return ReadOnce.read(
                 new Of(encounter),
@@ -52,10 +52,10 @@ class GuestTable {
 
     private record Of(UUID encounter) {}
 
-    /** @param encounter that the firm was at, or invited to */
+    /** @param encounter the event that the firm attended or was invited to */
     record Visit(UUID encounter, Guest guest) {}
 
-    /** All firms at all encounters of an initiative. */
+    /** Returns the guests of all firm events of an initiative. */
     List<Visit> ofInitiative(UUID initiative) {
         return jdbc.sql(SELECT + " JOIN encounter e ON e.id = g.encounter WHERE e.initiative = ?" + ORDER)
                 .param(initiative)
@@ -119,7 +119,7 @@ class GuestTable {
                 .update();
     }
 
-    /** It was on the list by mistake. */
+    /** Removes a firm that was invited by mistake. */
     void remove(UUID encounter, UUID firm) {
         jdbc.sql("DELETE FROM encounter_guest WHERE encounter = :encounter AND " + FIRM)
                 .param("encounter", encounter)
@@ -127,7 +127,7 @@ class GuestTable {
                 .update();
     }
 
-    /** Whoever came without an invitation. */
+    /** Adds a firm that came without an invitation. */
     void unannounced(UUID encounter, UUID firm) {
         jdbc.sql(
                         """
@@ -137,7 +137,7 @@ class GuestTable {
                 .update();
     }
 
-    /** Where somebody stood at the door, whoever was not seen there was not there; a phone may still say otherwise. */
+    /** If the event had a check-in, marks all unmarked guests as absent. A phone that syncs later can still override this. */
     void notSeen(UUID encounter) {
         jdbc.sql(
                         """
@@ -148,7 +148,7 @@ class GuestTable {
                 .update();
     }
 
-    /** False where somebody has marked the firm later than that. */
+    /** Returns false if the firm already has a later mark. */
     boolean mark(UUID encounter, UUID firm, boolean came, Instant at) {
         return jdbc.sql("UPDATE encounter_guest SET came = :came, marked_at = :at WHERE encounter = :encounter AND "
                                 + FIRM + " AND (marked_at IS NULL OR marked_at < :at)")

@@ -23,7 +23,7 @@ import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Checks in the firms of an imported list, and takes that back. An imported mark has no time, so any mark at the door
+ * Checks in the firms of an imported list, and can undo that. An imported mark has no time, so any mark at check-in
  * overrides it and counts as a later change.
  */
 @Component

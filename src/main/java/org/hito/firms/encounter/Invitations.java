@@ -25,7 +25,10 @@ import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What firms read about an encounter, and whether they come: what they say last counts, until it is over. */
+/**
+ * Shows invited firms the details of a firm event and records their replies. The latest reply counts, until the event is
+ * over.
+ */
 @Component
 public class Invitations implements FirmAsk {
     private static final String ALWAYS = "=true";
@@ -64,7 +67,7 @@ public class Invitations implements FirmAsk {
         this.clock = clock;
     }
 
-    /** What a firm says, by itself or when it is called; of one that is called off it only hears. */
+    /** Records a reply given by link or by phone. A call about a called-off event has no reply. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void answered(FirmQuestion question, AnswerInvitationForm form) {
         Encounter it = table.lock(encounter(question).id());
@@ -75,12 +78,12 @@ public class Invitations implements FirmAsk {
         said(it, question.firm(), answer, form.who(), form.wish());
     }
 
-    /** What the team knows from the firm counts like what the firm says itself. */
+    /** Stores a reply, whether the firm or the team entered it. */
     @Transactional(propagation = Propagation.MANDATORY)
     void said(Encounter it, Need.Firm firm, GuestAnswer answer, @Nullable String who, @Nullable String wish) {
         guests.answer(it.id(), firm.id(), answer, who, wish, clock.instant());
         if (answer == GuestAnswer.NO) {
-            // nobody waits at a table for whoever does not come
+            // cancel the meetings of a firm that is not coming
             meetings.without(it.id(), firm.id());
         }
         trail.answered(it, firm, answer);
@@ -101,14 +104,17 @@ public class Invitations implements FirmAsk {
         return new FormPrefill(said(question), Map.of(), Map.of("reached", ALWAYS));
     }
 
-    /** For whoever calls, and asks each time whether it comes; of what does not take place there is nothing to ask. */
+    /**
+     * Prefills the form of the team member who calls. The reply itself must be entered anew each time. For a called-off
+     * event, all questions are hidden.
+     */
     public FormPrefill toCall(FirmQuestion question) {
         return over(question)
                 ? new FormPrefill(null, Map.of(), Map.of("coming", ALWAYS, "who", ALWAYS, "wish", ALWAYS))
                 : FormPrefill.of(said(question).without("coming"));
     }
 
-    /** What the firm answered before, which it may change. */
+    /** Returns the firm's previous reply, which it may change. */
     private ObjectNode said(FirmQuestion question) {
         ObjectNode said = json.createObjectNode();
         guest(question).filter(it -> it.answer() != null).ifPresent(it -> said.put(
@@ -188,13 +194,13 @@ public class Invitations implements FirmAsk {
         return (meeting.one().id().equals(firm.id()) ? meeting.other() : meeting.one()).name();
     }
 
-    /** Whoever comes on the day itself may still say so. */
+    /** A firm may still reply on the day itself. */
     @Override
     public Optional<Instant> until(FirmQuestion question) {
         return Optional.of(calendar.endOf(encounter(question).lastDay()));
     }
 
-    /** Before it begins: later nobody needs to be invited, nor told that it is on another day. */
+    /** Calls are due before the event begins. After that, invitations and changes of date are pointless. */
     @Override
     public Optional<Instant> callBy(FirmQuestion question) {
         return Optional.of(deadlines.before(encounter(question), question.askedAt()));

@@ -18,7 +18,7 @@ import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
 import org.springframework.http.HttpStatus;
 
-/** Invites more firms to an encounter, and returns the whole guest list. */
+/** Invites more firms to a firm event, and returns the whole guest list. */
 @CommandRoute(
         name = "invite-firms",
         summary = "Invite more firms to an encounter; returns the whole guest list",

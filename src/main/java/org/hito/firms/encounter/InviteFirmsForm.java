@@ -2,5 +2,5 @@ package org.hito.firms.encounter;
 
 import java.util.List;
 
-/** @param firms by id */
+/** @param firms the ids of the firms to invite */
 public record InviteFirmsForm(List<String> firms) {}

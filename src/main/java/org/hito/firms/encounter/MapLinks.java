@@ -13,7 +13,7 @@ import org.hito.workflow.task.FormEntries;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 
-/** Which firms the cluster map of an initiative joins: those whose names its components bear. */
+/** Finds the pairs of firms that an initiative's cluster map links, by matching firm names with the map's components. */
 @Component
 class MapLinks {
 
@@ -25,7 +25,7 @@ class MapLinks {
         this.entries = entries;
     }
 
-    /** From whom something goes to whom. */
+    /** Returns, for each firm, the firms that its links lead to. */
     Map<UUID, Set<UUID>> among(UUID initiative, Collection<Need.Firm> firms) {
         Map<UUID, Set<UUID>> joined = new HashMap<>();
         entries.newest(initiative, FORM).ifPresent(map -> {

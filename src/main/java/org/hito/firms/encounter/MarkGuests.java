@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.SimpleTypeConverter;
 
 /**
- * Records who attended an encounter. Several phones may send marks, some of them late after working offline. For each
- * firm the mark that was made last counts, and a repeated mark changes nothing.
+ * Records who attended a firm event. Several phones may send marks, some of them late after working offline. For each firm
+ * the mark that was made last counts, and a repeated mark changes nothing.
  */
 @CommandRoute(
         name = "mark-guests",
@@ -78,7 +78,7 @@ public class MarkGuests implements InputCommand<Encounter, SentMarks, MarkGuests
         this.clock = clock;
     }
 
-    /** Also permitted after the encounter, because a phone may reconnect late. */
+    /** Also permitted after the event, because a phone may reconnect late. */
     @Override
     public Permission permission(Encounter it) {
         return team.permission(it.initiative());

@@ -5,10 +5,10 @@ import java.util.UUID;
 import org.hito.firms.need.Need;
 
 /**
- * Two firms that should meet.
+ * A planned meeting of two firms at a firm event.
  *
- * @param turn in which of the turns of the day, from 1: nobody sits at two tables at once
- * @param why in the words of whoever planned it, or nothing
+ * @param turn the time slot, from 1; a firm has at most one meeting per slot
+ * @param why the planner's reason, if any
  */
 @Schema(name = "EncounterMeeting")
 public record Meeting(int turn, Need.Firm one, Need.Firm other, String why) {

@@ -13,19 +13,19 @@ import org.hito.organisation.register.ChainLink;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who should meet whom (ours): first those of whom one has what the other needs, then those that the cluster map joins, then those
- * that follow one another in the chain. Everybody gets a first meeting before anybody gets a second; those of whom too little is
- * known get to know each other.
+ * Proposes which firms should meet (Hito's own rule): first pairs in which one has what the other needs, then pairs linked
+ * in the cluster map, then neighbours in the value chain. Every firm gets a first meeting before any gets a second. Firms
+ * with too little data are paired to get to know each other.
  */
 final class MeetingPolicy {
 
-    /** Meetings that are proposed to one firm at most. */
+    /** The maximum number of meetings proposed per firm. */
     private static final int EACH = 3;
 
-    /** As many as a form can be read with. */
+    /** The maximum in total, so that the form stays readable. */
     private static final int MOST = 60;
 
-    /** Who has what answers a need. */
+    /** The chain links that can meet the needs of each area. */
     private static final Map<NeedArea, Set<ChainLink>> ANSWERS = new EnumMap<>(Map.of(
             NeedArea.MARKETS, Set.of(ChainLink.DISTRIBUTION),
             NeedArea.SALES, Set.of(ChainLink.DISTRIBUTION, ChainLink.SPECIALISED_SERVICES),
@@ -35,7 +35,7 @@ final class MeetingPolicy {
             NeedArea.TALENT, Set.of(ChainLink.SPECIALISED_SERVICES),
             NeedArea.REGULATION, Set.of(ChainLink.SPECIALISED_SERVICES)));
 
-    /** Who sells to whom. */
+    /** The chain links that each link sells to. */
     private static final Map<ChainLink, Set<ChainLink>> BUYERS = new EnumMap<>(Map.of(
             ChainLink.RAW_MATERIAL, Set.of(ChainLink.FINAL_GOODS, ChainLink.COMPLEMENTARY_PRODUCT),
             ChainLink.MACHINERY, Set.of(ChainLink.FINAL_GOODS, ChainLink.RAW_MATERIAL),
@@ -47,7 +47,7 @@ final class MeetingPolicy {
 
     private MeetingPolicy() {}
 
-    /** In the order in which they weigh. */
+    /** In order of priority. */
     enum Reason {
         NEED,
         MAP,
@@ -57,17 +57,17 @@ final class MeetingPolicy {
 
     record Open(String what, @Nullable NeedArea area) {}
 
-    /** @param needs that nothing answers yet */
+    /** @param needs its unanswered needs */
     record Firm(UUID id, @Nullable ChainLink link, List<Open> needs) {}
 
     /**
-     * @param one that sells or helps
-     * @param other that buys or needs
-     * @param what the other needs, or null
+     * @param one the firm that sells or helps
+     * @param other the firm that buys or has the need
+     * @param what the need, or null
      */
     record Proposal(Firm one, Firm other, Reason reason, @Nullable String what) {}
 
-    /** @param joined pairs that the cluster map joins, as ids in the order of selling */
+    /** @param joined the pairs linked in the cluster map, from seller id to buyer ids */
     static List<Proposal> propose(List<Firm> firms, Map<UUID, Set<UUID>> joined) {
         List<Proposal> possible = new ArrayList<>();
         for (int i = 0; i < firms.size(); i++) {

@@ -10,11 +10,11 @@ import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Rows of who should meet whom, in the order in which they were put. */
+/** SQL access to the planned meetings of firm events, in the order in which they were entered. */
 @Component
 class MeetingTable {
 
-    /** @param why in the words of whoever planned it */
+    /** @param why the planner's reason */
     record Planned(Need.Firm one, Need.Firm other, String why) {}
 
     private static final Rows<Planned> ROW = Rows.of(Planned.class);
@@ -48,7 +48,7 @@ class MeetingTable {
                 .toList();
     }
 
-    /** Those of a firm fall out, and the turns of the others close up. */
+    /** Deletes a firm's meetings. The remaining ones move to earlier slots. */
     void without(UUID encounter, UUID firm) {
         jdbc.sql("DELETE FROM encounter_meeting WHERE encounter = ? AND ? IN (one, other)")
                 .params(encounter, firm)

@@ -4,15 +4,15 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the team learned of a firm on the list.
+ * The form data for recording a guest's reply or removing the guest.
  *
- * @param who comes for it
- * @param grounds why it is taken off
+ * @param who who attends for the firm
+ * @param grounds the reason for the removal
  */
 public record NoteGuestForm(
         UUID firm, Said said, @Nullable String who, @Nullable String wish, @Nullable String grounds) {
 
-    /** The first one moves forward. */
+    /** The first constant is the positive choice. */
     public enum Said {
         COMES,
         DOES_NOT,

@@ -25,7 +25,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Plans which firms meet each other at an encounter. The process task uses the same form. */
+/** Plans which firms meet each other at a firm event. The process task uses the same form. */
 @CommandRoute(
         name = "plan-meetings",
         summary = "Replace the planned meetings of an encounter",
@@ -62,7 +62,7 @@ public class PlanMeetings implements FormCommand<Encounter, PageOf<Meeting>>, Ed
         this.json = json;
     }
 
-    /** Permitted until the encounter is concluded. */
+    /** Permitted until the event is concluded. */
     @Override
     public Permission permission(Encounter it) {
         return team.permission(it.initiative()).unless(!it.open(), () -> new StateMoved("problem.encounter-over"));
@@ -89,7 +89,7 @@ public class PlanMeetings implements FormCommand<Encounter, PageOf<Meeting>>, Ed
         rows.forEach(row ->
                 list.addObject().put("one", row.one()).put("other", row.other()).put("why", row.why()));
         List<FormOption> firms = firms(it);
-        // one alone meets nobody
+        // a meeting needs at least two firms
         Map<String, String> hidden = firms.size() < 2 ? Map.of(ROWS, "=true") : Map.of();
         return new FormPrefill(rows.isEmpty() ? null : data, Map.of("firms", firms), hidden);
     }
@@ -101,7 +101,7 @@ public class PlanMeetings implements FormCommand<Encounter, PageOf<Meeting>>, Ed
                 .toList();
     }
 
-    /** Nobody meets itself. */
+    /** Rejects a meeting of a firm with itself. */
     public List<FieldError> between(Answers answers) {
         List<FieldError> errors = new ArrayList<>();
         JsonNode rows = answers.data().path(ROWS);

@@ -3,10 +3,10 @@ package org.hito.firms.encounter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Who should meet whom, and why. */
+/** The form data for planning meetings: pairs of firms, each with a reason. */
 public record PlanMeetingsForm(@Nullable List<Row> meetings) {
 
-    /** @param one and other firms by id */
+    /** @param one a firm's id, as is {@code other} */
     public record Row(String one, String other, @Nullable String why) {}
 
     public List<Row> rows() {

@@ -18,11 +18,11 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Who should meet whom, out of what is known of the firms, each with its reason in words. */
+/** Proposes meetings for a firm event from the data on its guests, each with a reason as text. */
 @Component
 class ProposedMeetings {
 
-    /** As much of a need as the line of a form holds. */
+    /** The longest part of a need's text that fits into the form's field. */
     private static final int LONGEST = 140;
 
     private final GuestTable guests;
@@ -39,7 +39,7 @@ class ProposedMeetings {
         this.messages = messages;
     }
 
-    /** Among those who have not declined. */
+    /** Considers only the firms that have not declined. */
     List<PlanMeetingsForm.Row> of(Encounter encounter) {
         List<Need.Firm> coming = guests.of(encounter.id()).stream()
                 .filter(it -> it.answer() != GuestAnswer.NO)

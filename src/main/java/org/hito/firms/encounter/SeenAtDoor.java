@@ -5,7 +5,7 @@ import java.util.UUID;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
-/** Firms that somebody marked at the door. */
+/** Reports checked-in firms as proof that a firm event took place. */
 @Component
 @Order(1)
 class SeenAtDoor implements ProofOfEncounter {

@@ -8,9 +8,9 @@ import org.hito.command.ExtraKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What somebody at the door saw.
+ * Check-ins that a device sends for an event.
  *
- * @param others keys that have no place in it
+ * @param others unknown JSON keys
  */
 public record SentMarks(
         @Nullable List<SentMark> marks,
@@ -18,10 +18,10 @@ public record SentMarks(
         implements ExtraKeys {
 
     /**
-     * @param firm id of one on the list, or null for one that came unannounced
-     * @param name of that one
-     * @param came false takes a mark back
-     * @param ago how many seconds ago it was seen, for what was kept without network
+     * @param firm the id of a listed firm, or null for one that came unannounced
+     * @param name the name of the unannounced firm
+     * @param came false undoes a check-in
+     * @param ago the check-in's age in seconds, if it was stored offline
      */
     public record SentMark(@Nullable String firm, @Nullable String name, @Nullable Boolean came, @Nullable Long ago) {}
 }

@@ -17,7 +17,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Firms learn of an encounter, of what changes about it, and that it does not take place: by mail, or by a call. */
+/** Notifies firms, by mail or by a call, of an invitation to a firm event, of changes to it and of its cancellation. */
 @Component
 public class TellGuests {
     private final EncounterTable table;
@@ -35,13 +35,13 @@ public class TellGuests {
         this.calendar = calendar;
     }
 
-    /** All of its list. */
+    /** Invites the whole guest list. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void invite(UUID encounter) {
         invite(table.lock(encounter), guests.of(encounter));
     }
 
-    /** Nobody is invited to what is over. */
+    /** Sends nothing if the event is over. */
     @Transactional(propagation = Propagation.MANDATORY)
     void invite(Encounter it, Collection<Guest> firms) {
         if (!calendar.past(it.lastDay())) {
@@ -49,7 +49,10 @@ public class TellGuests {
         }
     }
 
-    /** Whoever comes, or was written to and has not answered, is told and can answer anew; whoever is still to be called hears all. */
+    /**
+     * Notifies the firms that accepted or have an unanswered mail, and lets them reply again. Firms that are still to be
+     * called get the full invitation.
+     */
     @Transactional(propagation = Propagation.MANDATORY)
     void changed(Encounter it, String why) {
         Map<UUID, FirmQuestion> open = asked(it);
@@ -63,7 +66,7 @@ public class TellGuests {
         }
     }
 
-    /** Nobody waits for an answer any more; whoever could come all the same is told. */
+    /** Closes the open invitations, and notifies the firms that might still come. */
     @Transactional(propagation = Propagation.MANDATORY)
     void calledOff(Encounter it, String why) {
         Map<UUID, FirmQuestion> open = asked(it);
@@ -77,7 +80,7 @@ public class TellGuests {
         }
     }
 
-    /** Whoever thinks that it is invited is told that nobody waits for it. */
+    /** Notifies a removed firm, if it already knew of its invitation. */
     @Transactional(propagation = Propagation.MANDATORY)
     void takenOff(Encounter it, Guest guest, List<FirmQuestion> open, String why) {
         if (knows(guest, open.stream().findFirst().orElse(null))) {
@@ -96,7 +99,7 @@ public class TellGuests {
                         || !calendar.past(it.lastDay()) && open.stream().anyMatch(FirmQuestion::byMail));
     }
 
-    /** Who may still come; nobody does once it is over. */
+    /** Returns the firms that may still come; none once the event is over. */
     private List<Guest> coming(Encounter it) {
         return calendar.past(it.lastDay())
                 ? List.of()
@@ -109,14 +112,14 @@ public class TellGuests {
         return guest.answer() == GuestAnswer.YES || open != null && open.byMail();
     }
 
-    /** What firms have not answered, by firm; what they are told next takes its place. */
+    /** Withdraws the unanswered invitations and returns them by firm. The next notification replaces them. */
     private Map<UUID, FirmQuestion> asked(Encounter it) {
         List<FirmQuestion> open = questions.dropped(it.id());
         return open.stream()
                 .collect(Collectors.toMap(one -> one.firm().id(), Function.identity(), (one, other) -> other));
     }
 
-    /** Days are said by the letter, in its own language. */
+    /** Returns ISO dates, which the mail formats in its own language. */
     private static String when(Encounter it) {
         return it.firstDay().equals(it.lastDay()) ? it.firstDay().toString() : it.firstDay() + "/" + it.lastDay();
     }

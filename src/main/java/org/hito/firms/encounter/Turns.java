@@ -8,14 +8,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 
-/** Gives each pair the first turn in which both are free. */
+/** Assigns each meeting the first time slot in which both firms are free. */
 final class Turns {
 
     private Turns() {}
 
     record Pair(UUID one, UUID other) {}
 
-    /** For each pair its turn, from 1. */
+    /** Returns the slot of each pair, starting at 1. */
     static List<Integer> of(List<Pair> pairs) {
         Map<UUID, Set<Integer>> taken = new HashMap<>();
         List<Integer> turns = new ArrayList<>();

@@ -1,5 +1,5 @@
 /**
- * Occasions on which firms meet others to do business, and who comes, meets whom and was there. It owns the model
+ * Firm events, at which firms meet others to do business: invitations, planned meetings and attendance. Owns the model
  * {@code encounter}.
  */
 @NamedInterface("encounter")

@@ -11,7 +11,7 @@ import org.hito.firms.need.Needs;
 import org.hito.platform.CommunityCalendar;
 import org.springframework.stereotype.Component;
 
-/** An answer to a need is something that a firm got, and what it says of it tells more. */
+/** Supplies engagement signals from needs: an answer counts as a benefit, and the firm's rating of it is a further signal. */
 @Component
 class AnsweredNeeds implements FirmEvents {
 

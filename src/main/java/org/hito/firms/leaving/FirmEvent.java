@@ -3,13 +3,13 @@ package org.hito.firms.leaving;
 import java.time.LocalDate;
 import java.util.UUID;
 
-/** Something between an initiative and a firm that makes it stay or leave. */
+/** A dated fact that makes a firm more or less likely to stay in an initiative. */
 public record FirmEvent(UUID firm, Kind kind, LocalDate day) {
 
     public enum Kind {
-        /** It was given something, or takes part in something. */
+        /** The firm received something or takes part in something. */
         GOT,
-        /** It was offered something and did not take it. */
+        /** The firm declined an offer. */
         SAID_NO,
         CONTENT,
         DISCONTENT

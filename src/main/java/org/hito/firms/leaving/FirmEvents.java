@@ -3,7 +3,7 @@ package org.hito.firms.leaving;
 import java.util.List;
 import java.util.UUID;
 
-/** What a part of the product knows of firms and an initiative, for whoever sees its work. */
+/** Supplies one feature's engagement signals about an initiative's firms, for users who may see the initiative's work. */
 public interface FirmEvents {
 
     List<FirmEvent> of(UUID initiative);

@@ -19,7 +19,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Firms of an initiative that are likely to leave, with the reasons in words; for its team and the auditor. */
+/** Lists the firms that are likely to leave an initiative, with the reasons as text, for its team and auditors. */
 @Component
 public class LeavingFirms {
 
@@ -52,7 +52,7 @@ public class LeavingFirms {
         this.messages = messages;
     }
 
-    /** Those with most reasons first. */
+    /** The firms with the most reasons come first. */
     public List<LeavingFirm> of(UUID initiative) {
         access.atWork(initiative);
         Map<UUID, List<FirmEvent>> known = events.stream()

@@ -9,7 +9,7 @@ import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.Organisations;
 import org.springframework.stereotype.Component;
 
-/** The page of a firm begins with why it may leave, for those who can do something about it. */
+/** Shows at the top of a firm's page why it may leave, to users who can act on that. */
 @Component
 class LeavingOfFirm implements AboutOrganisation {
 

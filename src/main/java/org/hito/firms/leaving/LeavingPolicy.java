@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.hito.firms.leaving.FirmEvent.Kind;
 
-/** Whoever has had nothing for a year, said no twice or is not content is likely to leave (ours). */
+/**
+ * Decides whether a firm is likely to leave: it has received nothing for a year, declined twice or is dissatisfied (Hito's
+ * own rule).
+ */
 final class LeavingPolicy {
 
     private static final int YEARS = 1;
@@ -18,9 +21,9 @@ final class LeavingPolicy {
     private LeavingPolicy() {}
 
     /**
-     * @param since when the firm takes part
-     * @param events of that firm
-     * @return every reason with its day: of the last thing that it had, the last no, or its last word
+     * @param since when the firm joined
+     * @param events that firm's signals
+     * @return each reason with its date: that of the last benefit, the last declined offer or the last rating
      */
     static Map<LeavingReason, LocalDate> reasons(LocalDate since, Collection<FirmEvent> events, LocalDate today) {
         Map<LeavingReason, LocalDate> reasons = new LinkedHashMap<>();

@@ -2,10 +2,10 @@ package org.hito.firms.leaving;
 
 /** Why a firm is likely to leave. */
 public enum LeavingReason {
-    /** It has had nothing for a year. */
+    /** It has received nothing for a year. */
     NOTHING_FOR_LONG,
-    /** It did not take what it was offered, twice. */
+    /** It declined two offers. */
     SAID_NO,
-    /** It was not content with what it was given last. */
+    /** It was dissatisfied with the last thing that it received. */
     DISCONTENT
 }

@@ -13,7 +13,7 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.PlainName;
 import org.springframework.stereotype.Component;
 
-/** Whoever is a partner of a project under way has something today. */
+/** Supplies engagement signals from projects: being a partner in a running project counts as a benefit today. */
 @Component
 class SharedProjects implements FirmEvents {
 

@@ -1,4 +1,4 @@
-/** Which firms are likely to leave an initiative, and why: told in words, so that somebody can do something about it. */
+/** Finds the firms that are likely to leave an initiative and explains why, so that the team can act. */
 @NullMarked
 package org.hito.firms.leaving;
 

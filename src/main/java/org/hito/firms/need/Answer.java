@@ -8,13 +8,13 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an initiative does about a need.
+ * An initiative's response to a firm's need.
  *
- * @param about id of the service, project or encounter, null where nothing is done
- * @param name of that
- * @param words as the firm is told
- * @param askOn from when on the firm is asked what it brought, null where nothing is done
- * @param outcome what the firm said it brought
+ * @param about the id of the service, project or firm event; null if the need is declined
+ * @param name the name of that service, project or event
+ * @param words the message to the firm
+ * @param askOn the date from which the firm is asked about the outcome; null if the need is declined
+ * @param outcome the outcome that the firm reported
  */
 @Schema(name = "AnswerToNeed")
 public record Answer(

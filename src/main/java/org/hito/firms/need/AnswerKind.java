@@ -1,10 +1,10 @@
 package org.hito.firms.need;
 
-/** With what an initiative answers a need. */
+/** The means by which an initiative answers a need. */
 public enum AnswerKind {
     SERVICE,
     PROJECT,
     ENCOUNTER,
-    /** With nothing, for a reason that the firm is told. */
+    /** The need is declined, and the firm is given the reason. */
     NOTHING
 }

@@ -32,9 +32,7 @@ import org.springframework.ui.Model;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/**
- * Answers a need with a service, a project or an encounter, or declines it. A later answer replaces the earlier one.
- */
+/** Answers a need with a service, a project or a firm event, or declines it. A later answer replaces the earlier one. */
 @CommandRoute(
         name = "answer-need",
         summary = "Answer a need, replacing any earlier answer",

@@ -3,7 +3,7 @@ package org.hito.firms.need;
 import java.time.LocalDate;
 import org.jspecify.annotations.Nullable;
 
-/** With what a need is answered. */
+/** The form data for answering a need. */
 public record AnswerNeedForm(
         AnswerKind answer,
         @Nullable String service,

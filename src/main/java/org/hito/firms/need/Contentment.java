@@ -1,10 +1,10 @@
 package org.hito.firms.need;
 
-/** What a firm says of the answer that it was given. */
+/** A firm's rating of the answer to its need, or of a firm event. */
 public enum Contentment {
     CONTENT,
     PARTLY,
     DISCONTENT,
-    /** It was offered something and did not take it. */
+    /** The firm did not take up the offer. */
     NOT_TAKEN
 }

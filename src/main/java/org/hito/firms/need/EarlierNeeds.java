@@ -16,7 +16,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** What firms said in forms of the phases before needs had a place of their own is taken over, once and without anybody's help. */
+/** Migrates, once and automatically, the needs that were entered in phase forms before needs had their own table. */
 @Component
 class EarlierNeeds {
 
@@ -61,7 +61,7 @@ class EarlierNeeds {
         }
     }
 
-    /** A second node finds it taken. */
+    /** A second instance finds the form already migrated. */
     private void take(Waiting it) {
         int mine = jdbc.sql("DELETE FROM business_earlier_form WHERE initiative = ? AND form = ?")
                 .params(it.initiative(), it.form())
@@ -71,7 +71,7 @@ class EarlierNeeds {
         }
     }
 
-    /** Forms of earlier days may lack what today's ask for. */
+    /** Older forms may lack fields that current ones require. */
     private void take(Waiting it, FormEntry entry) {
         boolean commitments = it.form().equals(NeedsReported.COMMITMENTS_FORM);
         List<PhaseNeeds.Named> told = entry.data()

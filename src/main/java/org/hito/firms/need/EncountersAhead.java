@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.form.FormOption;
 
-/** Encounters by which a need can be answered; implemented where they are convened. */
+/** Lists the firm events with which a need can be answered. Implemented by the package that convenes them. */
 public interface EncountersAhead {
 
-    /** Those of an initiative that have not taken place yet. */
+    /** Returns the initiative's events that have not taken place yet. */
     List<FormOption> of(UUID initiative);
 }

@@ -12,7 +12,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Keeps what an answer brought a firm, once. */
+/** Stores the outcome that a firm reports for the answer to its need. It can be recorded only once. */
 @Component
 public class KeepOutcome {
 
@@ -28,7 +28,7 @@ public class KeepOutcome {
         this.clock = clock;
     }
 
-    /** @param need that was answered */
+    /** @param need an answered need */
     @Transactional(propagation = Propagation.MANDATORY)
     public void execute(Need need, BigDecimal gained, Contentment content) {
         Answer answer = Objects.requireNonNull(need.answer());

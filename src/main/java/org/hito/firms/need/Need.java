@@ -7,11 +7,11 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a firm needs, or what holds it back.
+ * A firm's need or bottleneck.
  *
- * @param firm null where a form of the phases names nobody of the register
- * @param person who recorded it, null where the firm did
- * @param answer the one that holds
+ * @param firm null if a phase form names no registered firm
+ * @param person who recorded it; null if the firm did
+ * @param answer the current answer
  * @param referred its latest referral that is pending or succeeded; such a need counts as answered
  */
 public record Need(

@@ -2,5 +2,5 @@ package org.hito.firms.need;
 
 import java.util.UUID;
 
-/** The team has said what answers a need, or that nothing does. */
+/** Published when the team answers or declines a need. */
 public record NeedAnswered(UUID need) {}

@@ -1,6 +1,6 @@
 package org.hito.firms.need;
 
-/** Where it pinches; the same areas as phase I asks for. */
+/** The business area of a need. The form of phase I uses the same areas. */
 public enum NeedArea {
     MARKETS,
     TALENT,

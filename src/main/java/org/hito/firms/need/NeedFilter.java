@@ -3,7 +3,7 @@ package org.hito.firms.need;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Which needs of an initiative; null leaves a side open. */
+/** Filters the needs of an initiative. Null components do not filter. */
 public record NeedFilter(@Nullable NeedStanding standing, @Nullable NeedArea area, @Nullable UUID firm) {
 
     public boolean narrows() {

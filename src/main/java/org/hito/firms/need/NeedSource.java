@@ -5,8 +5,8 @@ public enum NeedSource {
     VISIT,
     MEETING,
     CALL,
-    /** The firm wrote it itself, at an address that it got by mail. */
+    /** The firm entered it through a link that it received by mail. */
     FIRM,
-    /** A form of the phases asked for it. */
+    /** It was entered in a phase form. */
     PHASE
 }

@@ -1,9 +1,9 @@
 package org.hito.firms.need;
 
-/** What has become of a need. */
+/** The status of a need. */
 public enum NeedStanding {
     OPEN,
     ANSWERED,
-    /** The initiative said openly that it does nothing about it, and why. */
+    /** The initiative declined the need and gave a reason. */
     NOT_ANSWERED
 }

@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Rows of needs, each with the answer that holds and what it brought. */
+/** SQL access to needs, each with its current answer and outcome. */
 @Component
 class NeedTable {
 
     private static final Rows<Need> ROW = Rows.of(Need.class);
 
-    /** Names are looked up one by one: joins would read all that there was on an earlier day. */
+    /** Looks up names row by row, because joins would read whole tables for an as-of date. */
     private static final String SELECT =
             """
             SELECT * FROM (
@@ -56,7 +56,7 @@ class NeedTable {
         return select;
     }
 
-    /** Newest first, a page and one row more. */
+    /** Returns a page plus one row, newest first. */
     List<Need> page(UUID initiative, NeedFilter filter, @Nullable Cursor after, int rows) {
         return jdbc.sql(
                         select
@@ -89,7 +89,6 @@ class NeedTable {
                 .descending(SortKey.time("at"));
     }
 
-    /** All of an initiative. */
     List<Need> of(UUID initiative) {
         return jdbc.sql(select + " WHERE initiative = ? ORDER BY at DESC, id DESC")
                 .param(initiative)
@@ -111,7 +110,7 @@ class NeedTable {
                 .list();
     }
 
-    /** All of a firm, in whatever initiative. */
+    /** Returns a firm's needs in all initiatives. */
     List<Need> ofFirm(UUID organisation) {
         return ReadOnce.read(
                 new OfFirm(organisation), () -> jdbc.sql(select + " WHERE organisation = ? ORDER BY at DESC, id DESC")
@@ -134,7 +133,7 @@ class NeedTable {
         return jdbc.sql(select + " WHERE id = ?").param(id).query(ROW).optional();
     }
 
-    /** Answers to one need come one after another. */
+    /** Locks the need, so that its answers are recorded one at a time. */
     Optional<Need> lock(UUID id) {
         return jdbc.sql("SELECT id FROM business_need WHERE id = ? FOR UPDATE")
                 .param(id)
@@ -143,7 +142,7 @@ class NeedTable {
                 .flatMap(this::find);
     }
 
-    /** @param form of the phases that asked for it, or null */
+    /** @param form the phase form in which it was entered, or null */
     void add(Need it, @Nullable String form) {
         jdbc.sql(
                         """
@@ -163,7 +162,7 @@ class NeedTable {
                 .update();
     }
 
-    /** Those that a form of the phases named. */
+    /** Returns the needs that were entered in a phase form. */
     List<Need> named(UUID initiative, String form) {
         return jdbc.sql(select + " WHERE initiative = ? AND form = ? ORDER BY id")
                 .params(initiative, form)
@@ -199,7 +198,7 @@ class NeedTable {
                 .update();
     }
 
-    /** False where the firm has said it before. */
+    /** Returns false if the outcome was already recorded. */
     boolean outcome(UUID answer, Answer.Outcome it, @Nullable UUID person) {
         return jdbc.sql(
                                 """

@@ -5,7 +5,7 @@ import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.springframework.stereotype.Component;
 
-/** What the history of an initiative tells of needs. */
+/** Writes the audit entries about needs. */
 @Component
 class NeedTrail {
 

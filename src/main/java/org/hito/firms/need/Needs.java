@@ -16,7 +16,7 @@ import org.hito.workflow.task.StartFormPage;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Needs as they are read: what a firm says of itself is for the team of its initiative and for the auditor. */
+/** Reads the needs of firms. They are visible only to the initiative's team and auditors. */
 @Component
 public class Needs implements SubjectLoader<Need> {
 
@@ -47,41 +47,41 @@ public class Needs implements SubjectLoader<Need> {
         return table.source(initiative, firm);
     }
 
-    /** All of an initiative, for rules. */
+    /** Returns all needs of an initiative without an access check, for business rules. */
     public List<Need> of(UUID initiative) {
         return table.of(initiative);
     }
 
-    /** The answered needs of an initiative, in any order, for rules. */
+    /** Returns the answered needs of an initiative, unordered and without an access check, for business rules. */
     public List<Need> answered(UUID initiative) {
         return table.answered(initiative);
     }
 
-    /** Those of a firm in initiatives whose work the acting person sees. */
+    /** Returns a firm's needs in the initiatives whose work the current user may see. */
     public List<Need> ofFirm(UUID organisation) {
         return table.ofFirm(organisation).stream()
                 .filter(it -> sees(it.initiative()))
                 .toList();
     }
 
-    /** All that a firm said, for the firm itself. */
+    /** Returns all needs of a firm, for its own view. */
     public List<Need> ofItself(UUID organisation) {
         return table.ofFirm(organisation);
     }
 
-    /** For others it does not exist. */
+    /** Users without access get "not found". */
     public Need get(UUID id) {
         return past.there("business_need", id, () -> table.find(id)
                 .filter(it -> sees(it.initiative()))
                 .orElseThrow(Needs::unknown));
     }
 
-    /** For the firm that stated it, which has no account. */
+    /** Loads a need without an access check, for the firm that stated it and has no account. */
     public Need stated(UUID id) {
         return table.find(id).orElseThrow(Needs::unknown);
     }
 
-    /** The need to which an answer was given, for whoever was asked about it. */
+    /** Loads the need of an answer without an access check, for the firm that is asked about the outcome. */
     public Need answeredBy(UUID answer) {
         return table.answeredBy(answer).orElseThrow(Needs::unknown);
     }

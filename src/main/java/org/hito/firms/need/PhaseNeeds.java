@@ -15,14 +15,14 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Needs that a form of the phases has asked for already: nobody types them again. */
+/** Creates needs from the rows of phase forms, so that nobody has to enter them again. */
 @Component
 public class PhaseNeeds {
 
     /**
-     * A need as a form names it.
+     * A need as entered in a form.
      *
-     * @param saidBy as typed; a name that is in no register is not taken over, for it may be that of a person who was not asked
+     * @param saidBy as typed; an unregistered name is not copied, because it may be that of a person who has not consented
      */
     public record Named(String what, String saidBy, @Nullable NeedArea area) {}
 
@@ -60,13 +60,16 @@ public class PhaseNeeds {
                         .toList());
     }
 
-    /** The needs of a form as they stand now; those that it no longer names go, unless they were answered or referred. */
+    /**
+     * Synchronises the stored needs with those that the form lists. Needs that it no longer lists are deleted, unless they
+     * were answered or referred.
+     */
     @Transactional(propagation = Propagation.MANDATORY)
     public void tell(UUID initiative, String form, List<Named> told) {
         tell(initiative, form, told, calendar.today());
     }
 
-    /** @param day on which the form was filled in */
+    /** @param day the date on which the form was filled in */
     @Transactional(propagation = Propagation.MANDATORY)
     public void tell(UUID initiative, String form, List<Named> told, LocalDate day) {
         List<Need> before = new ArrayList<>(table.named(initiative, form));

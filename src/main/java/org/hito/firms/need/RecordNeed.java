@@ -157,7 +157,7 @@ public class RecordNeed implements FormCommand<Initiative, Need> {
                 || people.find(person).filter(it -> it.organisation() != null).isPresent();
     }
 
-    /** @param form of the phases that named it, or null */
+    /** @param form the phase form in which it was entered, or null */
     Need keep(
             UUID initiative,
             @Nullable UUID firm,

@@ -4,9 +4,9 @@ import java.time.LocalDate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a firm says it needs; what is known already is not asked.
+ * The form data for a firm's need. Fields whose values are already known are hidden.
  *
- * @param reached whether a firm that was called said anything
+ * @param reached whether the firm answered, if it was called
  */
 public record RecordNeedForm(
         @Nullable Reached reached,

@@ -1,4 +1,4 @@
-/** What firms need or are held back by (Q35), and with what an initiative answers it. */
+/** The needs and bottlenecks of firms (Q35), and the initiative's answers to them. */
 @NamedInterface("need")
 @NullMarked
 package org.hito.firms.need;

@@ -7,7 +7,7 @@ import org.hito.firms.leaving.FirmEvent.Kind;
 import org.hito.firms.leaving.FirmEvents;
 import org.springframework.stereotype.Component;
 
-/** Whoever does something together with others gets something out of the initiative. */
+/** Supplies engagement signals from networks: taking part in a network's activity counts as a benefit. */
 @Component
 class DoneTogether implements FirmEvents {
 

@@ -14,10 +14,10 @@ import org.hito.firms.need.Need;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Firms with one purpose and rules of their own.
+ * A network of firms that cooperate for one purpose under their own rules.
  *
- * @param members by name, also those that left
- * @param rules every wording, the one that holds first
+ * @param members sorted by name, including former ones
+ * @param rules all versions, the current one first
  * @param events newest first
  * @param person who recorded it
  */
@@ -35,27 +35,27 @@ public record FirmNetwork(
 
     public enum Standing {
         ACTIVE,
-        /** One firm looks for others. */
+        /** It has one firm, which is looking for others. */
         FORMING,
         /** Fewer than two firms are left. */
         ENDED
     }
 
     /**
-     * @param until day on which it left, or null
-     * @param grounds why it left, if it said so
+     * @param until the date on which it left, or null
+     * @param grounds its reason for leaving, if given
      */
     @Schema(name = "NetworkMember")
     public record Member(Need.Firm firm, LocalDate since, @Nullable LocalDate until, @Nullable String grounds) {}
 
-    /** @param meeting that changed them; null for the first version, and where a meeting was annulled */
+    /** @param meeting the meeting that changed the rules; null for the first version, or if that meeting was annulled */
     @Schema(name = "NetworkRules")
     public record Rules(int version, String words, LocalDate day, @Nullable UUID meeting) {}
 
     /**
      * @param words what was agreed or done
-     * @param firms that came or took part
-     * @param amount money that it moved, in Colombian pesos, or null
+     * @param firms the firms that took part
+     * @param amount the money involved, in Colombian pesos, or null
      * @param evidence ids of documents of the initiative
      */
     @Schema(name = "NetworkEvent")
@@ -81,7 +81,7 @@ public record FirmNetwork(
         return former().isEmpty() ? Standing.FORMING : Standing.ENDED;
     }
 
-    /** Those that belong to it today. */
+    /** Returns the current members. */
     public List<Member> current() {
         return members.stream().filter(it -> it.until() == null).toList();
     }
@@ -90,7 +90,7 @@ public record FirmNetwork(
         return members.stream().filter(it -> it.until() != null).toList();
     }
 
-    /** Since when a firm belongs to it no longer, or nothing while it does. */
+    /** Returns the date on which a firm left; empty while it is a member. */
     Optional<LocalDate> left(String firm) {
         List<Member> times = members.stream()
                 .filter(it -> it.firm().id().toString().equals(firm))
@@ -100,7 +100,7 @@ public record FirmNetwork(
                 : times.stream().map(Member::until).filter(Objects::nonNull).max(Comparator.naturalOrder());
     }
 
-    /** The last thing in which a firm took part, a meeting or another. */
+    /** Returns the latest meeting or activity in which a firm took part. */
     Optional<Event> last(UUID firm) {
         return events.stream()
                 .filter(it -> it.firms().stream().anyMatch(one -> one.id().equals(firm)))
@@ -116,7 +116,7 @@ public record FirmNetwork(
         return events.stream().filter(Event::meeting).count();
     }
 
-    /** What its members moved together, in pesos. */
+    /** Returns the total amount of the joint activities, in pesos. */
     public BigDecimal moved() {
         return events.stream().map(Event::amount).filter(Objects::nonNull).reduce(BigDecimal.ZERO, BigDecimal::add);
     }

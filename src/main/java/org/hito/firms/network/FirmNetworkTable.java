@@ -17,7 +17,7 @@ class FirmNetworkTable {
 
     private static final Rows<FirmNetwork> ROW = Rows.of(FirmNetwork.class);
 
-    /** Two firms that turned out to be one are one member. */
+    /** Merged firms count as one member. */
     private static final String SELECT =
             """
             SELECT n.*,
@@ -50,7 +50,7 @@ class FirmNetworkTable {
                 .list();
     }
 
-    /** Those to which a firm belongs or belonged, in whatever initiative. */
+    /** Returns the networks, in any initiative, to which a firm belongs or belonged. */
     List<FirmNetwork> ofFirm(UUID organisation) {
         return jdbc.sql(
                         SELECT
@@ -64,7 +64,7 @@ class FirmNetworkTable {
         return jdbc.sql(SELECT + " WHERE n.id = ?").param(id).query(ROW).optional();
     }
 
-    /** Changes of one network come one after another. */
+    /** Locks the network, so that its changes happen one at a time. */
     Optional<FirmNetwork> lock(UUID id) {
         return jdbc.sql("SELECT id FROM business_network WHERE id = ? FOR UPDATE")
                 .param(id)
@@ -73,7 +73,7 @@ class FirmNetworkTable {
                 .flatMap(this::find);
     }
 
-    /** With its members and its first rules. */
+    /** Inserts the network with its members and its first rules. */
     void add(FirmNetwork it) {
         jdbc.sql(
                         """

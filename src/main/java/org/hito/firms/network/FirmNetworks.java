@@ -38,19 +38,19 @@ public class FirmNetworks implements SubjectLoader<FirmNetwork> {
         return table.of(initiative);
     }
 
-    /** Those of a firm that the acting person sees. */
+    /** Returns the firm's networks that the current user may see. */
     List<FirmNetwork> ofFirm(UUID organisation) {
         return table.ofFirm(organisation).stream()
                 .filter(it -> access.seesMoreThanName(initiatives.get(it.initiative())))
                 .toList();
     }
 
-    /** All of a firm, for the firm itself. */
+    /** Returns all networks of a firm, for its own view. */
     List<FirmNetwork> allOfFirm(UUID organisation) {
         return table.ofFirm(organisation);
     }
 
-    /** For those who do not see its initiative it does not exist. */
+    /** Users who may not see its initiative get "not found". */
     public FirmNetwork get(UUID id) {
         return past.there("business_network", id, () -> known(id));
     }

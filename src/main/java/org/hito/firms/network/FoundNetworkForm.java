@@ -4,5 +4,5 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
 
-/** What is told of a network that begins. */
+/** The form data for founding a network. */
 record FoundNetworkForm(String name, String purpose, LocalDate foundedOn, List<UUID> firms, String rules) {}

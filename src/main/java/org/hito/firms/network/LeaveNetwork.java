@@ -29,7 +29,7 @@ import tools.jackson.databind.node.ObjectNode;
 @CommandForm(title = "firm-network.leave")
 public class LeaveNetwork implements FormCommand<FirmNetwork, None> {
 
-    /** Letters of what a network did that a refusal repeats. */
+    /** The maximum length of an activity's description when quoted in an error. */
     private static final int LONGEST = 80;
 
     private final FirmNetworkTable table;
@@ -86,7 +86,7 @@ public class LeaveNetwork implements FormCommand<FirmNetwork, None> {
                 .toList();
     }
 
-    /** Whoever came to a meeting had not left; the last thing it took part in is named. */
+    /** Rejects a leaving date before the firm's last meeting or activity. The error names that activity. */
     private static Stream<FieldError> stillThere(FirmNetwork network, FirmNetwork.Member it, Answers answers) {
         return network.last(it.firm().id()).stream()
                 .filter(event -> answers.day("day").filter(event.day()::isAfter).isPresent())
@@ -102,7 +102,7 @@ public class LeaveNetwork implements FormCommand<FirmNetwork, None> {
                                 brief(event.words()))));
     }
 
-    /** Enough to know which one it was. */
+    /** Shortens the description to its first line, enough to identify the activity. */
     private static String brief(String words) {
         String line = words.strip().lines().findFirst().orElse("").replaceAll("[.\\s]+$", "");
         return line.codePointCount(0, line.length()) <= LONGEST

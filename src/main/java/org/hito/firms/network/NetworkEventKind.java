@@ -1,6 +1,6 @@
 package org.hito.firms.network;
 
-/** What a network did: it met, or its members did something together. */
+/** The kind of a network's event: a meeting or a joint activity. */
 public enum NetworkEventKind {
     MEETING,
     PURCHASE,

@@ -9,7 +9,7 @@ import org.hito.firms.need.Need;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** What the history of an initiative tells of networks. */
+/** Writes the audit entries about networks. */
 @Component
 class NetworkTrail {
 

@@ -13,7 +13,7 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
-/** On the page of a firm stand the networks to which it belongs or belonged. */
+/** Shows a firm's current and former networks on its page. */
 @Component
 @Order(4)
 class NetworksOfFirm implements AboutOrganisation {
@@ -33,7 +33,7 @@ class NetworksOfFirm implements AboutOrganisation {
         return section(networks.ofFirm(organisation.id()), organisation.id(), it -> "/networks/" + it.id());
     }
 
-    /** Networks are pages of the team. */
+    /** The firm's own view has no links, because network pages are for the team. */
     @Override
     public Optional<Section> toItself(Organisation organisation) {
         return section(networks.allOfFirm(organisation.id()), organisation.id(), it -> null);
@@ -58,7 +58,7 @@ class NetworksOfFirm implements AboutOrganisation {
                         others(all, firm)));
     }
 
-    /** Whoever did something together with it, each as often as that was. */
+    /** Lists the firms that shared an activity with this one, once per activity. */
     private static List<Other> others(List<FirmNetwork> all, UUID firm) {
         return all.stream()
                 .flatMap(it -> it.events().stream())
@@ -69,7 +69,7 @@ class NetworksOfFirm implements AboutOrganisation {
                 .toList();
     }
 
-    /** Whoever left and came back is a member again. */
+    /** A firm that left and rejoined is shown as a member. */
     private Line line(FirmNetwork it, UUID firm, @Nullable String path) {
         List<FirmNetwork.Member> here = it.members().stream()
                 .filter(one -> one.firm().id().equals(firm))

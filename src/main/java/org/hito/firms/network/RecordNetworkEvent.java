@@ -108,7 +108,7 @@ public class RecordNetworkEvent implements FormCommand<FirmNetwork, None> {
         return None.NONE;
     }
 
-    /** Whoever had left was not there. */
+    /** Rejects dates that are too early, and firms that had left the network by that date. */
     private static List<FieldError> wrong(FirmNetwork network, Answers answers) {
         List<FieldError> errors = tooEarly(network, answers);
         answers.day("day").ifPresent(day -> network.members().stream()
@@ -123,7 +123,7 @@ public class RecordNetworkEvent implements FormCommand<FirmNetwork, None> {
         return errors;
     }
 
-    /** Nothing happened before the network, and no meeting changes rules that a later one made. */
+    /** An event cannot precede the network's founding, and a change of rules cannot precede the current rules. */
     private static List<FieldError> tooEarly(FirmNetwork network, Answers answers) {
         List<FieldError> errors = new ArrayList<>(answers.notBefore("day", network.foundedOn()));
         if (errors.isEmpty() && answers.data().path("rulesChanged").asBoolean(false)) {

@@ -7,11 +7,11 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a network did.
+ * The form data for a network's meeting or joint activity.
  *
- * @param firms that came or took part
+ * @param firms the firms that took part
  * @param rulesChanged whether this meeting changed the rules
- * @param rules as they are from that day on
+ * @param rules the rules from that day on
  */
 record RecordNetworkEventForm(
         NetworkEventKind kind,

@@ -17,7 +17,7 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
-/** On the page of a firm stands what it earned or saved by what it was answered with, as it said itself. */
+/** Shows on a firm's page the income or savings that it reported from the answers to its needs. */
 @Component
 @Order(5)
 class GainedByFirm implements AboutOrganisation {

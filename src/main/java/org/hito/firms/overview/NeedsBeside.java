@@ -15,7 +15,10 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
-/** Beside the overview of an initiative stands how many needs wait for an answer, for those who read them. */
+/**
+ * Shows the number of unanswered needs on an initiative's overview, to users who may read them, and when the initiative
+ * closes.
+ */
 @Component
 @Order(1)
 class NeedsBeside implements BesideOverview, OpenAtEnd {

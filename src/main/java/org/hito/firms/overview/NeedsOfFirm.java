@@ -19,7 +19,7 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
-/** On the page of a firm stands what it needs and what came of it. */
+/** Shows a firm's needs and their outcomes on its page. */
 @Component
 @Order(1)
 class NeedsOfFirm implements AboutOrganisation {
@@ -71,7 +71,7 @@ class NeedsOfFirm implements AboutOrganisation {
         return new Line(it.what(), note(it.answer()), it.standing().name(), "/needs/" + it.id(), it.saidOn());
     }
 
-    /** In the words that the firm was answered with. */
+    /** Builds the line for the firm's own view, with the message that it was sent. */
     private Line told(Need it) {
         Answer answer = it.answer();
         return new Line(

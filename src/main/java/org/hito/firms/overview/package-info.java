@@ -1,4 +1,4 @@
-/** Needs, who may leave and what came of it, side by side for the team of an initiative. */
+/** The team's overview of an initiative's needs, their outcomes and the firms that may leave. */
 @NullMarked
 package org.hito.firms.overview;
 

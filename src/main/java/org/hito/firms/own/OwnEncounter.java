@@ -10,13 +10,13 @@ import org.hito.firms.encounter.GuestStanding;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An encounter to which a firm is invited, as the firm itself reads it.
+ * A firm event as an invited firm sees it.
  *
- * @param summary why it does not take place, or null
- * @param standing what the firm has answered, if it has
- * @param who comes for it, in its own words
- * @param wish what it looks for or offers there
- * @param question by which it says whether it comes, as often as it changes its mind; null once nobody waits for it
+ * @param summary why it was called off, or null
+ * @param standing the firm's reply, if any
+ * @param who who attends for the firm, as it wrote
+ * @param wish what it seeks or offers there
+ * @param question the question through which it replies or changes its reply; null once replies are closed
  */
 public record OwnEncounter(
         UUID id,
@@ -36,9 +36,9 @@ public record OwnEncounter(
         @Nullable UUID question) {
 
     /**
-     * Whom it meets.
+     * A planned meeting with another firm.
      *
-     * @param turn in which of the turns of the day, from 1
+     * @param turn the time slot, from 1
      */
     @Schema(name = "OwnMeeting")
     public record Met(int turn, String firm) {}

@@ -18,7 +18,7 @@ import org.hito.initiative.Initiatives;
 import org.hito.platform.CommunityCalendar;
 import org.springframework.stereotype.Component;
 
-/** Encounters to which a firm is invited and that are not over. */
+/** Lists the current and upcoming firm events to which a firm is invited. */
 @Component
 class OwnEncounters {
 
@@ -34,7 +34,7 @@ class OwnEncounters {
         this.calendar = calendar;
     }
 
-    /** The next one first. */
+    /** Sorted by start date. */
     List<OwnEncounter> of(UUID firm) {
         return questions.invitations(firm).stream()
                 .flatMap(it -> told(it, encounters.known(Objects.requireNonNull(it.encounter())), firm).stream())

@@ -17,7 +17,7 @@ import org.hito.workflow.task.Topic;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The firm for which the acting person signs in. For everybody else there is none. */
+/** Loads the data of the firm to which the current user's account belongs. Other users have no such firm. */
 @Component
 public class OwnFirm {
 
@@ -68,17 +68,17 @@ public class OwnFirm {
         return profiles.toItself(get());
     }
 
-    /** What it was asked and has not answered. */
+    /** Returns the firm's unanswered questions. */
     public List<FirmLinks.Opened> questions() {
         return questions.waiting(id());
     }
 
-    /** To which it is invited and that are not over, with what it has answered. */
+    /** Returns the current and upcoming events to which the firm is invited, with its replies. */
     public List<OwnEncounter> encounters() {
         return encounters.of(id());
     }
 
-    /** Where it takes part and can say what it needs. */
+    /** Returns the initiatives in which the firm takes part and can state a need. */
     public List<Initiative> initiatives() {
         String firm = id().toString();
         return organisations.initiativesOfItself(id()).stream()

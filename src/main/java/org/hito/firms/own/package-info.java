@@ -1,4 +1,4 @@
-/** What people of a firm see and say who sign in for it: the things of their own firm and nothing else. */
+/** The features of firm accounts, which can read and change only their own firm's data. */
 @NullMarked
 package org.hito.firms.own;
 

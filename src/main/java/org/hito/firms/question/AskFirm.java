@@ -26,8 +26,8 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Asks a firm. Whoever of it agreed to be written to about services gets a mail with an address of its own; where nobody did, or no
- * mail leaves, the team gets a task to call (Ley 1581 of 2012).
+ * Sends a question to a firm. A contact who has consented gets a mail with a secret link. If there is no such contact, or
+ * mail is not set up, the team gets a task to call the firm (Ley 1581 of 2012).
  */
 @Component
 public class AskFirm {
@@ -63,7 +63,7 @@ public class AskFirm {
         this.clock = clock;
     }
 
-    /** What it needs; asked by the team, of a firm that the register of the initiative names. */
+    /** Asks a firm in the initiative's register for its needs, on behalf of the team. */
     FirmQuestion needs(UUID initiative, UUID firm) {
         Need.Firm asked = register.of(initiative).stream()
                 .filter(it -> it.organisation().equals(firm))
@@ -80,7 +80,7 @@ public class AskFirm {
                 .orElseThrow();
     }
 
-    /** What the answer to its need brought it; nothing where it was asked before. */
+    /** Asks a firm for the outcome of the answer to its need. Returns empty if it was already asked. */
     @Transactional(propagation = Propagation.MANDATORY)
     public Optional<FirmQuestion> outcome(Need need) {
         UUID answer = Objects.requireNonNull(need.answer()).id();
@@ -97,10 +97,10 @@ public class AskFirm {
     }
 
     /**
-     * Something about an encounter.
+     * Sends a question about a firm event.
      *
-     * @param letter which words the mail has: {@code business.mail.<letter>}
-     * @param told placeholders of the mail
+     * @param letter selects the mail text {@code business.mail.<letter>}
+     * @param told the values of the mail's placeholders
      */
     @Transactional(propagation = Propagation.MANDATORY)
     public FirmQuestion about(
@@ -110,16 +110,16 @@ public class AskFirm {
     }
 
     /**
-     * On something else: an amount due.
+     * Sends a question about another subject, such as a charge.
      *
-     * @param told placeholders of the mail
+     * @param told the values of the mail's placeholders
      */
     @Transactional(propagation = Propagation.MANDATORY)
     public FirmQuestion on(UUID subject, UUID initiative, Need.Firm firm, Asked about, Map<String, String> told) {
         return ask(initiative, firm, about, new Link(null, null, subject), told).orElseThrow();
     }
 
-    /** Told by mail to whoever agreed to it; nobody waits for an answer, and nobody is called. */
+    /** Mails a contact who has consented. No reply is expected, and no task to call is created. */
     @Transactional(propagation = Propagation.MANDATORY)
     void tell(UUID subject, UUID initiative, Need.Firm firm, Asked about, Map<String, String> told) {
         reachable(firm, about).ifPresent(it -> {
@@ -128,12 +128,12 @@ public class AskFirm {
         });
     }
 
-    /** Whether a mail reaches it; otherwise somebody has to call. */
+    /** Whether the firm can be reached by mail. Otherwise it must be called. */
     public boolean writes(Need.Firm firm, Asked about) {
         return reachable(firm, about).isPresent();
     }
 
-    /** What a question is about, each null where it is something else. */
+    /** The subject of a question. Components that do not apply are null. */
     private record Link(@Nullable UUID answer, @Nullable UUID encounter, @Nullable UUID subject) {}
 
     private Optional<Contact> reachable(Need.Firm firm, Asked about) {
@@ -181,7 +181,7 @@ public class AskFirm {
         return Optional.of(asked);
     }
 
-    /** False where the firm was asked before. */
+    /** Returns false if the firm was already asked. */
     private boolean send(FirmQuestion asked, Contact to, String letter, Map<String, String> told) {
         String secret = SecretToken.random();
         if (!table.add(asked, secret)) {

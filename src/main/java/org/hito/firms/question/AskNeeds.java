@@ -5,7 +5,7 @@ import org.hito.firms.need.RecordNeedForm;
 import org.hito.workflow.task.FormPrefill;
 import org.springframework.stereotype.Component;
 
-/** What a firm needs. */
+/** The question that asks a firm for its needs. */
 @Component
 class AskNeeds implements FirmAsk {
 

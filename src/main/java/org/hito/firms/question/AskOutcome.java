@@ -11,7 +11,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** What the answer to its need brought a firm. */
+/** The question that asks a firm for the outcome of the answer to its need. */
 @Component
 class AskOutcome implements FirmAsk {
 
@@ -47,7 +47,7 @@ class AskOutcome implements FirmAsk {
         return told(need(question));
     }
 
-    /** What the firm said and what it was answered. */
+    /** Shows the firm's need and the answer that it got. */
     List<Told> told(Need need) {
         Answer answer = Objects.requireNonNull(need.answer());
         String initiative = initiatives.get(need.initiative()).name();

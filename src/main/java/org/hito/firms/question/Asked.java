@@ -3,17 +3,17 @@ package org.hito.firms.question;
 import java.time.Duration;
 import org.hito.organisation.contact.ContactPurpose;
 
-/** What a firm is asked, and for which purpose somebody of it must have agreed to be written to. */
+/** The kinds of question sent to firms, each with the consent that a contact needs to receive it by mail. */
 public enum Asked {
     NEEDS(10, 90, ContactPurpose.SERVICES),
     OUTCOME(1, 90, ContactPurpose.SERVICES),
-    /** Whether it comes to an encounter; it may change its mind until then. */
+    /** Whether it will attend a firm event. It may change its reply until then. */
     INVITATION(20, 366, ContactPurpose.PARTICIPATION),
-    /** What it sold by what began at an encounter. */
+    /** What it sold as a result of a firm event. */
     SALES(1, 90, ContactPurpose.PARTICIPATION),
-    /** When it pays what it owes for a service. */
+    /** When it will pay a charge for a service. */
     PAYMENT(1, 90, ContactPurpose.SERVICES),
-    /** It is told what answers its need, and may say what else it needs. */
+    /** Notifies it of the answer to its need, and lets it state further needs. */
     ANSWER(10, 90, ContactPurpose.SERVICES);
 
     private final int replies;
@@ -21,8 +21,9 @@ public enum Asked {
     private final ContactPurpose purpose;
 
     /**
-     * @param replies how often one question can be answered: a firm has several needs, and says once what came of an answer
-     * @param days in which one can answer (ours)
+     * @param replies how often one question can be answered: a firm may state several needs, but reports an outcome only
+     *     once
+     * @param days how long it can be answered (Hito's own choice)
      */
     Asked(int replies, int days, ContactPurpose purpose) {
         this.replies = replies;

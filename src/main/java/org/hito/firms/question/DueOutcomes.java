@@ -10,7 +10,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Asks firms what an answer brought them once its day has come; looks every hour, which is often enough for days. */
+/** Asks firms for the outcome of an answered need once its follow-up date has come. Runs hourly, which is enough for dates. */
 @Component
 public class DueOutcomes {
 
@@ -36,7 +36,7 @@ public class DueOutcomes {
         this.transaction = transaction;
     }
 
-    /** Each by itself; a second node finds them asked. */
+    /** Uses one transaction per question. A second instance finds them already sent. */
     @Scheduled(initialDelayString = "20m", fixedDelayString = "1h")
     public void ask() {
         List<UUID> due = table.due(calendar.today());

@@ -9,13 +9,13 @@ import java.util.UUID;
 import org.hito.workflow.task.FormPrefill;
 import org.jspecify.annotations.Nullable;
 
-/** One thing that firms are asked: by which form, what they should know before, and what becomes of what they say. */
+/** Defines one kind of question to firms: its form, the context shown with it, and how the reply is stored. */
 public interface FirmAsk {
 
     /**
-     * What a firm is asked about, in the reader's language.
+     * A line of context for a question, in the reader's language.
      *
-     * @param path of the page where the team reads more, or null
+     * @param path the page on which the team finds the details, or null
      */
     record Told(String title, String text, @Nullable String path) {}
 
@@ -23,19 +23,19 @@ public interface FirmAsk {
 
     String form();
 
-    /** A firm that answers by itself is asked only what is not known. */
+    /** Hides the fields whose values are already known when the firm answers by itself. */
     FormPrefill prefill(FirmQuestion question);
 
     default List<Told> told(FirmQuestion question) {
         return List.of();
     }
 
-    /** What else than the firm the question is about, in a word or two, or null. */
+    /** Returns a short label for the question's subject other than the firm, or null. */
     default @Nullable String subject(FirmQuestion question) {
         return null;
     }
 
-    /** The same of several questions, by their ids; those without one are left out. */
+    /** Returns the subjects of several questions by id, omitting those that have none. */
     default Map<UUID, String> subjects(List<FirmQuestion> questions) {
         Map<UUID, String> subjects = new HashMap<>();
         questions.forEach(it -> {
@@ -47,22 +47,22 @@ public interface FirmAsk {
         return subjects;
     }
 
-    /** Whether it is known from elsewhere. */
+    /** Whether the answer is already known from another source. */
     default boolean known(FirmQuestion question) {
         return false;
     }
 
-    /** When there is nothing to answer any more: the address opens nothing from then on, and somebody must have called before. */
+    /** Returns when the question expires. From then on its link no longer works, and any call must be made before. */
     default Optional<Instant> until(FirmQuestion question) {
         return Optional.empty();
     }
 
-    /** By when somebody should have called, where that is earlier than usual. */
+    /** Returns the deadline for the call, if it is earlier than usual. */
     default Optional<Instant> callBy(FirmQuestion question) {
         return until(question);
     }
 
-    /** Whether there is something to read and nothing to answer. */
+    /** Whether the question can only be read and no longer answered. */
     default boolean over(FirmQuestion question) {
         return false;
     }

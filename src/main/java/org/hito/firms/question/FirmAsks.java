@@ -9,7 +9,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
-/** All that firms are asked. */
+/** The registry of all kinds of question to firms. */
 @Component
 public class FirmAsks {
 
@@ -23,7 +23,7 @@ public class FirmAsks {
         return Objects.requireNonNull(all.get(question.about()));
     }
 
-    /** What else than the firm each is about, by the id of the question. */
+    /** Returns the subject label of each question, by question id. */
     public Map<UUID, String> subjects(List<FirmQuestion> questions) {
         Map<UUID, String> subjects = new HashMap<>();
         questions.stream()

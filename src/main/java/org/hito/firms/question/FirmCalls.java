@@ -4,7 +4,7 @@ import java.util.Map;
 import org.hito.workflow.engine.Processes;
 import org.springframework.stereotype.Component;
 
-/** Tasks to call a firm; the question is the business key of {@code firm-call}. */
+/** Starts and ends the tasks to call a firm. The question's id is the business key of {@code firm-call}. */
 @Component
 public class FirmCalls {
 
@@ -29,7 +29,7 @@ public class FirmCalls {
                         it.about().name()));
     }
 
-    /** There is nothing left to call about; whoever got a mail is called by nobody. */
+    /** Ends the task to call. A question sent by mail has none. */
     void stop(FirmQuestion it) {
         if (!it.byMail()) {
             processes.tell(ANSWERED, PROCESS, it.id().toString(), Map.of());

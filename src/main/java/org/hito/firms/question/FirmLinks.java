@@ -27,9 +27,9 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Addresses at which a firm answers what it was asked, without an account. Each opens one question and nothing else, and ends with
- * the consent of whoever got it; an invitation can be answered all the same. Opening one answers nothing: programs that look through
- * mails open every address in them.
+ * Lets a firm answer a question through a secret link, without an account. A link opens only its own question, and stops
+ * working when its recipient withdraws consent, except for invitations. Opening a link answers nothing, because mail
+ * scanners open every link.
  */
 @Component
 public class FirmLinks {
@@ -72,21 +72,21 @@ public class FirmLinks {
     }
 
     /**
-     * What a link opens.
+     * The question that a link opens.
      *
-     * @param told what the firm is asked about
-     * @param answered whether nothing more can be said by it
-     * @param over whether there is nothing to say any more
-     * @param ended whether that is so because nobody of the initiative is there to read it
+     * @param told the context shown with the question
+     * @param answered whether it accepts no further replies
+     * @param over whether there is nothing left to answer
+     * @param ended whether that is because the initiative has ended
      */
     public record Opened(FirmQuestion question, List<Told> told, boolean answered, boolean over, boolean ended) {}
 
-    /** Reads only. */
+    /** Changes nothing. */
     public Opened open(String secret) {
         return opened(table.behind(secret).filter(this::lasts).orElseThrow(FirmLinks::gone));
     }
 
-    /** What a firm was asked and has not answered, by mail or to be called, for somebody of it who is signed in. */
+    /** Returns a firm's unanswered questions, whether mailed or to be called, for the firm's signed-in user. */
     public List<Opened> waiting(UUID organisation) {
         return table.waiting(organisation).stream()
                 .filter(this::open)
@@ -94,7 +94,7 @@ public class FirmLinks {
                 .toList();
     }
 
-    /** The last invitation of a firm to each encounter, also where it has answered. */
+    /** Returns the firm's latest invitation to each event, answered or not. */
     public Collection<FirmQuestion> invitations(UUID organisation) {
         return table.aboutEncounters(organisation).stream()
                 .filter(it -> it.about() == Asked.INVITATION)
@@ -103,7 +103,7 @@ public class FirmLinks {
                 .values();
     }
 
-    /** The same question, for somebody of the firm who is signed in. */
+    /** Opens a question for the firm's signed-in user. */
     public Opened ofFirm(UUID id, UUID organisation) {
         return opened(table.find(id)
                 .filter(it -> it.firm().id().equals(organisation) && open(it))
@@ -129,12 +129,12 @@ public class FirmLinks {
                 && open(it);
     }
 
-    /** Whether whoever got the question may still be written to. */
+    /** Whether the question's recipient still consents to mail. */
     public boolean writtenTo(FirmQuestion it) {
         return Optional.ofNullable(it.contact()).flatMap(contacts::still).isPresent();
     }
 
-    /** Whether there is still something to answer. */
+    /** Whether the question has not expired. */
     private boolean open(FirmQuestion it) {
         return asks.of(it)
                 .until(it)
@@ -142,7 +142,7 @@ public class FirmLinks {
                 .isEmpty();
     }
 
-    /** The form, asking only what is not known already. */
+    /** Returns the form, without the fields whose values are already known. */
     public TaskForms.Handed handed(Opened opened) {
         FirmAsk ask = asks.of(opened.question());
         return taskForms.again(
@@ -152,14 +152,14 @@ public class FirmLinks {
                 new Topic(null, null));
     }
 
-    /** What the firm says, in its own name. */
+    /** Stores the reply that a firm sent through its link. */
     @Transactional
     public void tell(String secret, ObjectNode sent) {
         Opened opened = open(secret);
         currentActor.as(Actor.PROCESS, () -> tell(opened, sent));
     }
 
-    /** The same by somebody of the firm who is signed in; nobody has to call any more. */
+    /** Stores the reply of the firm's signed-in user, and ends the task to call. */
     @Transactional
     public void tellSignedIn(Opened opened, ObjectNode sent) {
         calls.stop(tell(opened, sent));
@@ -178,9 +178,9 @@ public class FirmLinks {
     }
 
     /**
-     * Whoever got the mail wants no more of them: the consent is taken back.
+     * Withdraws the recipient's consent to mail.
      *
-     * @return whether the address still opens what it is about
+     * @return whether the link still opens its question
      */
     @Transactional
     public boolean stop(String secret) {

@@ -6,14 +6,14 @@ import org.hito.firms.need.Need;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a firm was asked.
+ * A question sent to a firm.
  *
- * @param answer to a need, of which it is asked what it brought, or null
- * @param encounter that it is asked about, or null
- * @param subject what else it is about: a need that was answered, or a delivery that is to be paid
- * @param contact who got it by mail; null where somebody calls
+ * @param answer the answer to a need whose outcome is requested, or null
+ * @param encounter the firm event that it is about, or null
+ * @param subject any other subject: an answered need, or a delivery to be paid
+ * @param contact the mail's recipient; null if the firm is called
  * @param replies how often it was answered
- * @param closedAt since when nobody waits for an answer any more
+ * @param closedAt since when no reply is expected
  */
 public record FirmQuestion(
         UUID id,

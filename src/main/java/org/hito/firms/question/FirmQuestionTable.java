@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Rows of what firms were asked. */
+/** SQL access to the questions sent to firms. */
 @Component
 class FirmQuestionTable {
 
@@ -32,7 +32,7 @@ class FirmQuestionTable {
         this.jdbc = jdbc;
     }
 
-    /** False where the firm was asked about that answer before. */
+    /** Returns false if the firm was already asked about that answer. */
     boolean add(FirmQuestion it, @Nullable String secret) {
         return jdbc.sql(
                                 """
@@ -75,7 +75,7 @@ class FirmQuestionTable {
                 .optional();
     }
 
-    /** Those of an initiative that wait for an answer, the oldest first. */
+    /** Returns an initiative's open questions, oldest first. */
     List<FirmQuestion> open(UUID initiative) {
         return jdbc.sql(SELECT + " WHERE q.initiative = ? AND q.closed_at IS NULL ORDER BY q.asked_at, q.id")
                 .param(initiative)
@@ -83,7 +83,7 @@ class FirmQuestionTable {
                 .list();
     }
 
-    /** Those that a firm has not answered, the oldest first. */
+    /** Returns a firm's open questions, oldest first. */
     List<FirmQuestion> waiting(UUID organisation) {
         return jdbc.sql(SELECT + " WHERE q.organisation = ? AND q.closed_at IS NULL ORDER BY q.asked_at, q.id")
                 .param(organisation)
@@ -91,7 +91,7 @@ class FirmQuestionTable {
                 .list();
     }
 
-    /** Those about encounters that a firm got, answered or not, the last first. */
+    /** Returns a firm's questions about events, answered or not, newest first. */
     List<FirmQuestion> aboutEncounters(UUID organisation) {
         return jdbc.sql(SELECT + " WHERE q.organisation = ? AND q.encounter IS NOT NULL ORDER BY q.asked_at DESC, q.id")
                 .param(organisation)
@@ -99,7 +99,7 @@ class FirmQuestionTable {
                 .list();
     }
 
-    /** Those about an encounter that wait for an answer. */
+    /** Returns the open questions about a firm event. */
     List<FirmQuestion> openAbout(UUID encounter) {
         return jdbc.sql(SELECT + " WHERE q.encounter = ? AND q.closed_at IS NULL ORDER BY q.asked_at, q.id")
                 .param(encounter)
@@ -107,7 +107,7 @@ class FirmQuestionTable {
                 .list();
     }
 
-    /** All on something else, the last first. */
+    /** Returns all questions about another subject, newest first. */
     List<FirmQuestion> on(UUID subject) {
         return jdbc.sql(SELECT + " WHERE q.subject = ? ORDER BY q.asked_at DESC, q.id")
                 .param(subject)
@@ -115,7 +115,7 @@ class FirmQuestionTable {
                 .list();
     }
 
-    /** Open or not. */
+    /** Includes closed questions. */
     List<FirmQuestion> aboutEncounter(UUID encounter) {
         return jdbc.sql(SELECT + " WHERE q.encounter = ?")
                 .param(encounter)
@@ -141,7 +141,7 @@ class FirmQuestionTable {
         return jdbc.sql(SELECT + " WHERE q.answer = ?").param(answer).query(ROW).optional();
     }
 
-    /** One more reply; false where it has had all that it takes, also if two come at once. */
+    /** Counts a reply. Returns false if the limit is reached; safe against concurrent replies. */
     boolean reply(FirmQuestion it, Instant now) {
         return jdbc.sql(
                                 """
@@ -153,7 +153,7 @@ class FirmQuestionTable {
                 == 1;
     }
 
-    /** False where it was closed already. */
+    /** Returns false if it was already closed. */
     boolean close(UUID id, Instant now) {
         return jdbc.sql("UPDATE business_question SET closed_at = ? WHERE id = ? AND closed_at IS NULL")
                         .params(Timestamp.from(now), id)
@@ -161,14 +161,14 @@ class FirmQuestionTable {
                 == 1;
     }
 
-    /** Nobody comes in by its address any more. */
+    /** Disables the question's link. */
     void withdraw(UUID id) {
         jdbc.sql("UPDATE business_question SET hash = NULL WHERE id = ?")
                 .param(id)
                 .update();
     }
 
-    /** Answers that hold and of which nobody has asked yet what they brought, although the day has come. */
+    /** Returns the current answers to needs whose outcome is due and has not been requested yet. */
     List<UUID> due(LocalDate today) {
         return jdbc.sql(
                         """

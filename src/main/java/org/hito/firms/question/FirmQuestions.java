@@ -14,7 +14,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** What firms were asked and have not answered, and how such a question ends. */
+/** Reads and closes the questions sent to firms. */
 @Component
 public class FirmQuestions {
 
@@ -30,7 +30,7 @@ public class FirmQuestions {
         this.clock = clock;
     }
 
-    /** About what firms need, the oldest first; who has not answered an invitation stands on the page of the encounter. */
+    /** Returns the open questions, oldest first. Questions about firm events are listed on the event's page instead. */
     public List<FirmQuestion> open(UUID initiative) {
         access.atWork(initiative);
         return table.open(initiative).stream()
@@ -38,7 +38,7 @@ public class FirmQuestions {
                 .toList();
     }
 
-    /** For whoever does the task of calling, which is checked by the inbox. */
+    /** Loads the question of a task to call. The task list has already checked access. */
     public FirmQuestion ofTask(UUID id) {
         return table.find(id).orElseThrow(FirmQuestions::unknown);
     }
@@ -48,13 +48,13 @@ public class FirmQuestions {
         return table.all(ids);
     }
 
-    /** Its own task is done. */
+    /** Closes a question whose task was completed. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void settled(UUID id) {
         table.close(id, clock.instant());
     }
 
-    /** The team knows it from elsewhere: nobody has to be asked any more. */
+    /** Closes the outcome question of an answer, because the team learned the outcome another way. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void overtaken(UUID answer) {
         table.ofAnswer(answer)
@@ -62,27 +62,27 @@ public class FirmQuestions {
                 .ifPresent(calls::stop);
     }
 
-    /** The unanswered questions about an encounter. */
+    /** The unanswered questions about a firm event. */
     public List<FirmQuestion> openAbout(UUID encounter) {
         return table.openAbout(encounter);
     }
 
-    /** What is asked on an amount due and waits for an answer. */
+    /** Returns the open questions about a charge. */
     public List<FirmQuestion> openOn(UUID subject) {
         return table.on(subject).stream().filter(it -> it.closedAt() == null).toList();
     }
 
-    /** All that was asked on an amount due, the last first; for whoever sees it. */
+    /** Returns all questions about a charge, newest first. The caller has checked access to the charge. */
     public List<FirmQuestion> allOn(UUID subject) {
         return table.on(subject);
     }
 
-    /** When the firm was last written to about a need, for whoever reads the need. */
+    /** Returns when the firm was last mailed about a need. The caller has checked access to the need. */
     public Optional<Instant> writtenOn(UUID subject) {
         return table.on(subject).stream().map(FirmQuestion::askedAt).findFirst();
     }
 
-    /** Nobody wants to know any more. */
+    /** Closes the open questions about a subject and ends their tasks. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void droppedOn(UUID subject) {
         openOn(subject).forEach(it -> {
@@ -91,7 +91,7 @@ public class FirmQuestions {
         });
     }
 
-    /** The same of one firm. */
+    /** Closes one firm's open questions about an event. */
     @Transactional(propagation = Propagation.MANDATORY)
     public List<FirmQuestion> dropped(UUID encounter, UUID firm) {
         return dropped(table.openAbout(encounter).stream()
@@ -99,7 +99,7 @@ public class FirmQuestions {
                 .toList());
     }
 
-    /** What is asked about an encounter and nobody waits for any more; its address still shows how things stand. */
+    /** Closes and returns the open questions about a firm event. Their links still show the current state. */
     @Transactional(propagation = Propagation.MANDATORY)
     public List<FirmQuestion> dropped(UUID encounter) {
         return dropped(table.openAbout(encounter));

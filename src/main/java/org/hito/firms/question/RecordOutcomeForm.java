@@ -6,9 +6,9 @@ import org.hito.firms.need.RecordNeedForm.Reached;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a firm says that an answer brought it: two questions.
+ * A firm's answers to the two questions on the outcome of an answered need.
  *
- * @param reached whether a firm that was called said anything
+ * @param reached whether the firm answered, if it was called
  * @param gained income or savings, in Colombian pesos
  */
 public record RecordOutcomeForm(

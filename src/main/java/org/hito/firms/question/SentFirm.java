@@ -7,10 +7,10 @@ import org.hito.command.ExtraKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whom a team asks what it needs.
+ * The request body that names the firm to ask for its needs.
  *
  * @param firm its id
- * @param others keys that have no place in it
+ * @param others unknown JSON keys
  */
 public record SentFirm(
         @Nullable String firm, @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)

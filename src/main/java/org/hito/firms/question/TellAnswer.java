@@ -13,7 +13,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Whoever stated a need gets the answer by mail, and can say there what else it needs. Nobody is called for it. */
+/** Mails a firm the answer to its need, with a link to state further needs. Never creates a task to call. */
 @Component
 class TellAnswer implements FirmAsk {
 

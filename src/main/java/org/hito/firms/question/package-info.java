@@ -1,6 +1,6 @@
 /**
- * What firms are asked, by mail where a contact agreed to it and by a call where none did: what they need, and once what an answer
- * brought them. It owns the model {@code firm-call}.
+ * Questions to firms about their needs and, once per answer, about the outcome. They go by mail if a contact has consented,
+ * and otherwise by a call. Owns the model {@code firm-call}.
  */
 @NamedInterface("question")
 @NullMarked

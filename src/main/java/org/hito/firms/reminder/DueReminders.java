@@ -8,7 +8,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Reminds firms of what they owe, when its day has come; looks every hour, which is often enough for days. */
+/** Sends the payment reminders that are due. Runs hourly, which is enough for dates. */
 @Component
 public class DueReminders {
 
@@ -34,7 +34,7 @@ public class DueReminders {
         this.transaction = transaction;
     }
 
-    /** Each by itself, as it stands at that moment. */
+    /** Uses one transaction per charge, and checks its current state again. */
     @Scheduled(initialDelayString = "25m", fixedDelayString = "1h")
     public void remind() {
         List<Owed> due = table.expected(policy.first(calendar.today()), policy.last(calendar.today())).stream()

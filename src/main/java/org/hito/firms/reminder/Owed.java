@@ -5,14 +5,14 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An amount that a firm has not paid, as far as it decides whether the firm is reminded.
+ * The facts about an unpaid charge that decide whether the firm is reminded.
  *
- * @param charge id of its delivery
- * @param knownSince day on which it was recorded
- * @param payBy last day to pay it
- * @param promised last day for which the firm has promised it, or null
- * @param heard day on which the firm last got a mail about it or was called, or null
- * @param toCall whether somebody has a task to call about it
+ * @param charge the delivery's id
+ * @param knownSince the date on which it was recorded
+ * @param payBy the due date
+ * @param promised the latest payment date that the firm promised, or null
+ * @param heard the date of the last mail or call about it, or null
+ * @param toCall whether a task to call about it is open
  */
 record Owed(
         UUID charge,
@@ -22,7 +22,7 @@ record Owed(
         @Nullable LocalDate heard,
         boolean toCall) {
 
-    /** When the money should be there. */
+    /** Returns the due date, or the promised date if that is later. */
     LocalDate expected() {
         return promised != null && promised.isAfter(payBy) ? promised : payBy;
     }

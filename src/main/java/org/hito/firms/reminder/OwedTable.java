@@ -9,7 +9,7 @@ import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** What firms have not paid, with when they last heard of it. Nobody is reminded in the name of an initiative that rests. */
+/** SQL queries for unpaid charges, with the date of the last reminder. Initiatives on hold send no reminders. */
 @Component
 class OwedTable {
 
@@ -38,7 +38,7 @@ class OwedTable {
         this.calendar = calendar;
     }
 
-    /** Of which the money should be there between two days. */
+    /** Returns the charges whose payment is expected between two dates. */
     List<Owed> expected(LocalDate first, LocalDate last) {
         return asked(SELECT + " WHERE pay_by <= :last AND greatest(pay_by, promised) >= :first ORDER BY pay_by, charge")
                 .param("first", first)
@@ -47,7 +47,7 @@ class OwedTable {
                 .list();
     }
 
-    /** Two servers that find the same come one after another. */
+    /** Locks the charge, so that two instances handle it one after the other. */
     Optional<Owed> locked(UUID charge) {
         jdbc.sql("SELECT id FROM service_delivery WHERE id = ? FOR NO KEY UPDATE")
                 .param(charge)

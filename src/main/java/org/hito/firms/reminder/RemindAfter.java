@@ -6,7 +6,7 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
-/** How many days after its last day to pay a firm is reminded; 0 for never. */
+/** The setting for how many days after the due date a firm is reminded to pay; 0 for never. */
 @Component
 @Order(64)
 class RemindAfter extends NumberSetting {

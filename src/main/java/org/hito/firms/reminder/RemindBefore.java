@@ -6,7 +6,7 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
-/** How many days before its last day to pay a firm is reminded; 0 for never. */
+/** The setting for how many days before the due date a firm is reminded to pay; 0 for never. */
 @Component
 @Order(63)
 class RemindBefore extends NumberSetting {

@@ -136,7 +136,7 @@ public class RemindPayment implements ButtonCommand<Charge, FirmQuestion>, Subje
                                 moments.day(charge.payBy()))));
     }
 
-    /** Nobody has to be reminded any more. */
+    /** Cancels the open reminders of a settled charge. */
     @EventListener
     @Transactional(propagation = Propagation.MANDATORY)
     public void on(ChargeSettled event) {
@@ -183,7 +183,7 @@ public class RemindPayment implements ButtonCommand<Charge, FirmQuestion>, Subje
                 .collect(Collectors.toMap(FirmQuestion::id, it -> Objects.requireNonNull(services.get(it.subject()))));
     }
 
-    /** While there is time to pay, the call is for that time. */
+    /** While the charge is not yet overdue, the call must be made by its due date. */
     @Override
     public Optional<Instant> callBy(FirmQuestion question) {
         return Optional.of(calendar.endOf(charge(question).payBy()));
@@ -200,7 +200,7 @@ public class RemindPayment implements ButtonCommand<Charge, FirmQuestion>, Subje
         told(question, reply.as(TellPaymentForm.class));
     }
 
-    /** What the firm said, by itself or to whoever called. */
+    /** Records the payment date that the firm promised, by link or by phone. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void told(FirmQuestion question, TellPaymentForm form) {
         promise.keep(charge(question), Objects.requireNonNull(form.payOn()), form.words());

@@ -6,13 +6,16 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.stereotype.Component;
 
 /**
- * On which days firms are reminded of what they owe without anybody's doing: once before the last day to pay, once after it. How many
- * days lie between is ours until the community sets its own; 0 for no reminder.
+ * Decides when firms get automatic payment reminders: once before the due date and once after it. The intervals are Hito's
+ * defaults until the community sets its own; 0 turns a reminder off.
  */
 @Component
 class ReminderPolicy {
 
-    /** Ours: what is older is for the team to decide, also when a server begins to remind. */
+    /**
+     * Hito's own choice: charges overdue for longer are left to the team, even when an instance first starts sending
+     * reminders.
+     */
     static final int LATEST = 60;
 
     private final LongSupplier before;
@@ -28,17 +31,17 @@ class ReminderPolicy {
         this.after = after;
     }
 
-    /** The last day to pay of which a firm may be reminded today. */
+    /** Returns the latest due date for which a reminder can be sent today. */
     LocalDate last(LocalDate today) {
         return today.plusDays(before.getAsLong());
     }
 
-    /** The first day on which money was expected of which a firm may still be reminded today. */
+    /** Returns the earliest expected payment date for which a reminder can still be sent today. */
     LocalDate first(LocalDate today) {
         return today.minusDays(after.getAsLong() + LATEST);
     }
 
-    /** Whoever was reminded by the team needs no other reminder, and whoever named a day has until then. */
+    /** No reminder is due if the team has already reminded the firm, or before the date that the firm promised. */
     boolean due(Owed it, LocalDate today) {
         return !it.toCall()
                 && (it.promised() == null || it.promised().isBefore(today))

@@ -7,7 +7,7 @@ import org.hito.firms.question.Asked;
 import org.hito.firms.question.FirmQuestions;
 import org.springframework.stereotype.Component;
 
-/** On the page of an amount due stands how often the firm was reminded of it. */
+/** Lists the reminders sent for a charge, for the charge's page. */
 @Component
 class SentReminders implements ChargeReminders {
 

@@ -5,8 +5,8 @@ import org.hito.firms.need.RecordNeedForm.Reached;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When a firm says it pays.
+ * The date on which a firm promises to pay.
  *
- * @param reached whether a firm that was called said anything
+ * @param reached whether the firm answered, if it was called
  */
 public record TellPaymentForm(@Nullable Reached reached, @Nullable LocalDate payOn, @Nullable String words) {}

@@ -246,7 +246,7 @@ class ChargeRecords implements RecordDeclaration {
                                                 + OF_SERVICE),
                                 Reading::unlessErased)
                         .since(GIVEN.toArray(String[]::new)),
-                // each time that something else was due, and each promise
+                // every correction, write-off and payment promise
                 new Comparison(
                                 CHARGE,
                                 CHANGED.keySet(),
@@ -302,7 +302,7 @@ class ChargeRecords implements RecordDeclaration {
                         .since("description"));
     }
 
-    /** A payment that was moved is missed where it was made, too. */
+    /** A payment that was moved to another charge is also reported on the page of its original charge. */
     private Optional<Summary> summary(String page) {
         return ONE.thing(page)
                 .map(charge -> new Summary(
@@ -312,7 +312,7 @@ class ChargeRecords implements RecordDeclaration {
                         false));
     }
 
-    /** Of a promise the entry has its day. */
+    /** The audit entry of a promise stores the promised date under the key "day". */
     private static final class Changes implements Reading {
 
         @Override

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  * A service that an initiative offers to firms.
  *
  * @param price null if it is free, like the currency
- * @param retiredAt no longer offered since
- * @param deliveries how often it was given
+ * @param retiredAt since when it is no longer offered
+ * @param deliveries how often it was delivered
  */
 public record ClusterService(
         UUID id,

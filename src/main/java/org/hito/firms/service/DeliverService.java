@@ -179,12 +179,12 @@ public class DeliverService
                 terms.help(offered));
     }
 
-    /** Firms that are not given the service because it is free and they do not take part. */
+    /** Returns the firms that may not receive this free service because they do not take part in the initiative. */
     public Set<UUID> outside(ClusterService service, Collection<UUID> firms) {
         return choice.outside(service, firms);
     }
 
-    /** Firms that were given the line for free of late, so that the service is not for them. */
+    /** Returns the firms that may not receive this free service because they recently got a free one of the same line. */
     public Set<UUID> served(ClusterService service) {
         return service.free() ? Set.copyOf(window.served(service.line(), calendar.today())) : Set.of();
     }

@@ -5,9 +5,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What delivering a service asks for.
+ * The form data for delivering a service.
  *
- * @param payBy last day to pay a service with a price, where one was agreed
+ * @param payBy the due date of a paid service, if one was agreed
  */
 public record DeliverServiceForm(
         String service,

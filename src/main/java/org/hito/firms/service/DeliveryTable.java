@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Rows of what firms were given. */
+/** SQL access to service deliveries. */
 @Component
 class DeliveryTable {
 
@@ -37,7 +37,7 @@ class DeliveryTable {
             " AND (d.price_amount IS NULL OR :audit OR EXISTS (SELECT 1 FROM %s mine WHERE mine.initiative = i.id AND mine.person = :person))"
                     .formatted(Team.TODAY);
 
-    /** What is looked for; nulls leave a side open. */
+    /** Null components do not filter. */
     record Filter(@Nullable UUID initiative, @Nullable UUID service, @Nullable UUID firm, @Nullable ServiceLine line) {}
 
     private final JdbcClient jdbc;
@@ -50,15 +50,15 @@ class DeliveryTable {
         this.locks = locks;
     }
 
-    /** Lets deliveries to the same firm come one after another; false if there is none with that id. */
+    /** Locks the firm, so that its deliveries are recorded one at a time. Returns false if there is no such firm. */
     boolean lockFirm(UUID organisation) {
         return locks.lock(organisation);
     }
 
     /**
-     * The last free delivery of the line to the firm between two days, both left out.
+     * Returns the firm's last free delivery of the line between two dates, both exclusive.
      *
-     * @param corrected a delivery that is ignored, as are those that the council allowed in spite of it; or null
+     * @param corrected a delivery to ignore, together with those that the council allowed in spite of it; or null
      */
     Optional<ServiceDelivery> free(
             UUID organisation, ServiceLine line, LocalDate after, LocalDate before, @Nullable UUID corrected) {
@@ -73,7 +73,7 @@ class DeliveryTable {
                 .optional();
     }
 
-    /** Firms that were given the line for free between two days, both left out. */
+    /** Returns the firms that received a free service of the line between two dates, both exclusive. */
     List<UUID> firms(ServiceLine line, LocalDate after, LocalDate before) {
         return jdbc.sql(
                         "SELECT DISTINCT organisation FROM service_delivery WHERE line = ? AND free AND day > ? AND day < ? AND "
@@ -95,7 +95,7 @@ class DeliveryTable {
                 .list();
     }
 
-    /** All that a firm was given, the newest first. */
+    /** Returns all deliveries to a firm, newest first. */
     List<ServiceDelivery> ofFirm(UUID organisation) {
         return jdbc.sql(SELECT + " WHERE d.organisation = ? ORDER BY d.day DESC, d.recorded_at DESC, d.id")
                 .param(organisation)
@@ -103,7 +103,7 @@ class DeliveryTable {
                 .list();
     }
 
-    /** Of initiatives that the acting person sees, the newest first, a page and one row more. */
+    /** Returns a page plus one row, newest first, from the initiatives that the current user may see. */
     List<ServiceDelivery> page(Filter filter, @Nullable Cursor before, int rows) {
         var query = access.bind(jdbc.sql(SELECT + " WHERE " + InitiativeAccess.SEEN + READABLE
                         + (filter.initiative() == null ? "" : " AND i.id = :initiative")

@@ -15,13 +15,16 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Firms that a delivery may name: a short list to choose from, however large the register is, and any other by id or tax id. */
+/**
+ * Offers firms for a delivery: a short list of options, however large the directory is. Any other firm is found by id or tax
+ * id.
+ */
 @Component
 class FirmChoice {
 
     static final int OFFERED = 25;
 
-    /** Besides those of the initiative, only the first by name of each rank can be among the first of all. */
+    /** Apart from the initiative's own firms, only the first few by name in each rank can make the list. */
     private static final String LIKELY =
             """
             WITH served AS MATERIALIZED (SELECT unnest(CAST((SELECT :served) AS uuid[])) AS id),
@@ -51,7 +54,7 @@ class FirmChoice {
         this.messages = messages;
     }
 
-    /** Those that may be given the service come first, and of the others it is said that they may not. */
+    /** Lists the eligible firms first, and marks the others as not eligible. */
     List<FormOption> offered(ClusterService service, Collection<UUID> served) {
         List<FormOption> firms = likely(service.initiative(), served);
         Set<UUID> outside = outside(service, firms.stream().map(FirmChoice::id).toList());
@@ -61,7 +64,7 @@ class FirmChoice {
                 .toList();
     }
 
-    /** Firms that are not given the service because it is free and they do not take part. */
+    /** Returns the firms that may not receive this free service because they do not take part in the initiative. */
     Set<UUID> outside(ClusterService service, Collection<UUID> firms) {
         return service.free() ? participation.outside(service.initiative(), firms) : Set.of();
     }
@@ -76,7 +79,7 @@ class FirmChoice {
                 messages.getMessage("delivery.outside", new Object[] {firm.label()}, LocaleContextHolder.getLocale()));
     }
 
-    /** Those that were not served of late first, of them those of the initiative, then those of which enough is known, by name. */
+    /** Ranks firms: first those not recently served, then those of the initiative, then those with enough data, then by name. */
     private List<FormOption> likely(UUID initiative, Collection<UUID> served) {
         return jdbc.sql(LIKELY)
                 .param("served", served.toArray(UUID[]::new))

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * A free service of the same line is not given to a firm twice within a window, whichever initiative gives it (Q38). How long the
- * window is, is ours until the community sets its own.
+ * Enforces that a firm gets a free service of one line only once within a time window, across all initiatives (Q38). The
+ * window's length is Hito's default until the community sets its own.
  */
 @Component
 public class OnceInAWindow {
@@ -31,7 +31,7 @@ public class OnceInAWindow {
         return (int) months.number();
     }
 
-    /** The delivery that stands in the way of another one on this day. */
+    /** Returns the delivery that blocks another free one on this date. */
     Optional<ServiceDelivery> inTheWay(UUID firm, ServiceLine line, LocalDate day) {
         return inTheWay(firm, line, day, null);
     }
@@ -56,7 +56,7 @@ public class OnceInAWindow {
                 .orElse(null);
     }
 
-    /** Firms that have had the line of late. */
+    /** Returns the firms that received a free service of the line within the window. */
     List<UUID> served(ServiceLine line, LocalDate day) {
         return deliveries.firms(line, day.minusMonths(months()), day.plusMonths(months()));
     }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Rows of what the council was asked to allow. */
+/** SQL access to the requests for a council's exception to repeat a free service. */
 @Component
 class OverrideTable {
 
@@ -42,7 +42,7 @@ class OverrideTable {
         return jdbc.sql(SELECT + " WHERE v.item = ?").param(item).query(ROW).optional();
     }
 
-    /** One that the council has granted and no delivery has used; the caller holds the lock of the firm. */
+    /** Returns an exception that the council has granted and no delivery has used. The caller holds the firm's lock. */
     Optional<ServiceOverride> usable(UUID service, UUID organisation) {
         return jdbc.sql(SELECT + " WHERE v.service = ? AND v.organisation = ? AND v.status = 'GRANTED' AND d.id IS NULL"
                         + " ORDER BY v.decided_at LIMIT 1")
@@ -58,7 +58,7 @@ class OverrideTable {
                 .list();
     }
 
-    /** The newest first, a page and one row more. */
+    /** Returns a page plus one row, newest first. */
     List<ServiceOverride> page(Collection<UUID> initiatives, @Nullable Cursor before, int rows) {
         var query = jdbc.sql(SELECT + " WHERE s.initiative = ANY (:initiatives)"
                         + (before == null ? "" : " AND (v.requested_at, v.id) < (:at, :id)")

@@ -4,8 +4,8 @@ import java.math.BigDecimal;
 import java.time.LocalDate;
 
 /**
- * What a firm is to pay for a service that it was given.
+ * The amount that a firm must pay for a delivered service.
  *
- * @param payBy last day for it
+ * @param payBy the due date
  */
 public record Price(BigDecimal amount, String currency, LocalDate payBy) {}

@@ -9,7 +9,10 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** What a delivery leaves due: the price of the service on that day, and until when unless another day is agreed. */
+/**
+ * Determines a delivery's price and due date: the service's current price, due after a default period unless another date is
+ * agreed.
+ */
 @Component
 class PriceTerms {
 
@@ -25,19 +28,19 @@ class PriceTerms {
         this.messages = messages;
     }
 
-    /** Null for a free service. */
+    /** Returns null for a free service. */
     static @Nullable Price of(ClusterService service, LocalDate day, @Nullable LocalDate agreed) {
         return service.price() == null || service.currency() == null
                 ? null
                 : new Price(service.price(), service.currency(), agreed == null ? day.plusDays(DAYS) : agreed);
     }
 
-    /** Where nothing is charged nobody is asked until when it is paid. */
+    /** Hides the due date field if all offered services are free. */
     static Map<String, String> hidden(List<ClusterService> offered) {
         return offered.stream().allMatch(ClusterService::free) ? Map.of(FIELD, "=true") : Map.of();
     }
 
-    /** Whoever records the delivery of one service reads what the firm will owe. */
+    /** If the form offers a single service, shows in the help text what the firm will owe. */
     Map<String, String> help(List<ClusterService> offered) {
         Price price = offered.size() == 1 ? of(offered.get(0), LocalDate.EPOCH, null) : null;
         return price == null

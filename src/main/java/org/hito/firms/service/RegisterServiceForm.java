@@ -3,7 +3,7 @@ package org.hito.firms.service;
 import java.math.BigDecimal;
 import org.jspecify.annotations.Nullable;
 
-/** What registering a service asks for. */
+/** The form data for registering a service. */
 public record RegisterServiceForm(
         String initiative,
         String name,

@@ -135,7 +135,7 @@ public class RequestOverride implements InputCommand<ClusterService, SentOverrid
         return "/api/service-overrides/" + override.id();
     }
 
-    /** The institution that benefits is the firm, so a seat of it is proposed for recusal. */
+    /** Builds the council's matter. The firm is the beneficiary, so its seat is proposed for recusal. */
     private Question question(UUID body, ClusterService service, ServiceDelivery earlier, String grounds) {
         return new Question(
                 body,
@@ -167,14 +167,14 @@ public class RequestOverride implements InputCommand<ClusterService, SentOverrid
         }
     }
 
-    /** What an item, or one that it supersedes, asked: the last word of the body counts. */
+    /** Finds the request behind a matter or behind one that it supersedes, so that the body's latest decision counts. */
     private Optional<ServiceOverride> asked(UUID item) {
         return overrides.ofItem(item).or(() -> Optional.ofNullable(
                         successions.of(List.of(item)).earlier().get(item))
                 .flatMap(it -> asked(it.item())));
     }
 
-    /** What a delivery has made use of stays granted. */
+    /** An exception that a delivery has already used stays granted. */
     private void decided(ServiceOverride seen, RoundClosed event) {
         deliveries.lockFirm(seen.organisation());
         overrides.find(seen.id()).filter(it -> it.delivery() == null).ifPresent(it -> decide(it, event));

@@ -8,10 +8,10 @@ import org.hito.command.ExtraKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request to the council to allow a delivery.
+ * The request body that asks the council to allow a repeated free service.
  *
- * @param firm id of the firm
- * @param others keys that have no place in it
+ * @param firm the firm's id
+ * @param others unknown JSON keys
  */
 public record SentOverride(
         @Nullable String firm,
@@ -21,6 +21,6 @@ public record SentOverride(
 
     static final int LONGEST_ID = 100;
 
-    /** An id that nobody has, for one that cannot be ours. */
+    /** Replaces an invalid id, so that nothing matches. */
     static final UUID NOBODY = new UUID(0, 0);
 }

@@ -6,10 +6,10 @@ import java.util.UUID;
 import org.hito.platform.ProblemException;
 import org.springframework.http.HttpStatus;
 
-/** A firm has had a free service of the line within the window; the earlier delivery is named. */
+/** Thrown if a firm already received a free service of the same line within the window. Names the earlier delivery. */
 public class ServiceAlreadyGiven extends ProblemException {
 
-    /** The earlier delivery: of its initiative only the name is told, because the caller may not see it. */
+    /** The earlier delivery. Only the name of its initiative is included, because the caller may have no access to it. */
     public record Earlier(UUID id, String service, ServiceLine line, LocalDate day, String firm, String initiative) {}
 
     private final transient Earlier earlier;

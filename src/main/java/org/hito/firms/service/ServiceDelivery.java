@@ -7,12 +7,12 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A service given to a firm.
+ * A delivery of a service to a firm.
  *
- * @param line of the service on that day
+ * @param line the service's line on that day
  * @param evidence ids of documents of the initiative
- * @param override what the council allowed, where it was given again
- * @param price what the firm is to pay for it; null if nothing was due
+ * @param override the council's exception, if a free service was repeated
+ * @param price what the firm must pay; null if nothing is due
  */
 public record ServiceDelivery(
         UUID id,

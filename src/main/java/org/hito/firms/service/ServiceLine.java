@@ -1,6 +1,6 @@
 package org.hito.firms.service;
 
-/** What a service strengthens in a firm. The method speaks of lines and names none, so these are ours. */
+/** The area in which a service strengthens a firm. The method mentions lines but names none, so these are Hito's own choice. */
 public enum ServiceLine {
     TRAINING,
     CONSULTING,

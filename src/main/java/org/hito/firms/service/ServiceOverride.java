@@ -5,12 +5,12 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The council is asked to allow that a firm is given a free service of a line again.
+ * A request for the council's exception that lets a firm receive a free service of the same line again.
  *
- * @param earlier delivery that stands in the way
- * @param item of the council
- * @param round that decided it
- * @param delivery that made use of it
+ * @param earlier the delivery that blocks it
+ * @param item the council's matter
+ * @param round the round that decided it
+ * @param delivery the delivery that used the exception
  */
 public record ServiceOverride(
         UUID id,

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Rows of the catalogue. */
+/** SQL access to the catalogue of services. */
 @Component
 class ServiceTable {
 
@@ -28,7 +28,7 @@ class ServiceTable {
             FROM cluster_service s JOIN initiative_view i ON i.id = s.initiative
             """;
 
-    /** What is looked for; nulls leave a side open. */
+    /** Null components do not filter. */
     record Filter(Collection<UUID> initiatives, @Nullable ServiceLine line, @Nullable Charging charging) {}
 
     private final JdbcClient jdbc;
@@ -41,7 +41,7 @@ class ServiceTable {
         return jdbc.sql(SELECT + " WHERE s.id = ?").param(id).query(ROW).optional();
     }
 
-    /** Those still offered by these initiatives, by name. */
+    /** Returns the services that these initiatives still offer, sorted by name. */
     List<ClusterService> offered(Collection<UUID> initiatives) {
         return jdbc.sql(SELECT + " WHERE s.initiative = ANY (?) AND s.retired_at IS NULL ORDER BY lower(s.name), s.id")
                 .param(initiatives.toArray(UUID[]::new))
@@ -55,7 +55,7 @@ class ServiceTable {
                 .ascending(SortKey.text("name"));
     }
 
-    /** By name, a page and one row more. */
+    /** Returns a page plus one row, sorted by name. */
     List<ClusterService> page(Filter filter, @Nullable Cursor after, int rows) {
         var query = jdbc.sql(SELECT + " WHERE s.initiative = ANY (:initiatives)"
                         + (filter.line() == null ? "" : " AND s.line = :line")

@@ -7,7 +7,7 @@ import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.springframework.stereotype.Component;
 
-/** What happens to services, in the history of the initiative that offers them. */
+/** Writes the audit entries about services to the history of the initiative that offers them. */
 @Component
 class ServiceTrail {
 

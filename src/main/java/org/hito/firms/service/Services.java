@@ -14,7 +14,7 @@ import org.hito.platform.past.Past;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Services, deliveries and requests to the council of the initiatives that the acting person sees. */
+/** Reads the services, deliveries and exception requests of the initiatives that the current user may see. */
 @Component
 public class Services implements SubjectLoader<ClusterService> {
 
@@ -44,14 +44,14 @@ public class Services implements SubjectLoader<ClusterService> {
         this.past = past;
     }
 
-    /** What is asked for; nulls leave a side open. */
+    /** Null components do not filter. */
     public record Filter(@Nullable UUID initiative, @Nullable ServiceLine line, @Nullable Charging charging) {}
 
-    /** What is asked for of deliveries; nulls leave a side open. */
+    /** Null components do not filter. */
     public record Given(
             @Nullable UUID initiative, @Nullable UUID service, @Nullable UUID firm, @Nullable ServiceLine line) {}
 
-    /** By name. */
+    /** Sorted by name. */
     public PageOf<ClusterService> page(Filter filter, @Nullable String after, int limit) {
         List<ClusterService> rows = services.page(
                 new ServiceTable.Filter(seen(filter.initiative()), filter.line(), filter.charging()),
@@ -122,7 +122,7 @@ public class Services implements SubjectLoader<ClusterService> {
         return override;
     }
 
-    /** What the council was asked about a service, the newest first; for whoever sees the service. */
+    /** Returns a service's exception requests, newest first. The caller has checked access to the service. */
     public List<ServiceOverride> overrides(ClusterService service) {
         return overrides.ofService(service.id());
     }

@@ -9,7 +9,7 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
-/** A firm that signs in reads which services it was given; others read them on its page, page by page. */
+/** Shows a firm's own account the services that it received. Other users see them in a paged list on the firm's page. */
 @Component
 @Order(1)
 class ServicesOfFirm implements AboutOrganisation {

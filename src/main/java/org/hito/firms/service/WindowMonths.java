@@ -6,7 +6,7 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
-/** For how many months a firm is not given a free service of the same line again. */
+/** The setting for the number of months in which a firm cannot receive another free service of the same line. */
 @Component
 @Order(62)
 class WindowMonths extends NumberSetting {

@@ -24,7 +24,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** Firms of an initiative by market abroad, as a picture and a table. */
+/** Shows an initiative's firms by foreign market, as a chart and a table. */
 @Controller
 @RequestMapping("/initiatives/{id}/markets")
 class MarketPages {
@@ -46,7 +46,7 @@ class MarketPages {
     /**
      * One market.
      *
-     * @param stages in the order of the way, each with the firms that stand there
+     * @param stages in ascending order, each with the firms at that stage
      */
     record Market(String name, List<Stage> stages) {
 
@@ -92,7 +92,7 @@ class MarketPages {
         return "business/markets";
     }
 
-    /** Where most firms are comes first. */
+    /** The market with the most firms comes first. */
     private static List<Market> byMarket(List<MarketStep> standing) {
         Map<String, List<MarketStep>> found = standing.stream().collect(Collectors.groupingBy(MarketStep::marketName));
         return found.entrySet().stream()

@@ -1,4 +1,4 @@
-/** Firms by market abroad, for people and programs. */
+/** The pages of firms' progress in foreign markets. */
 @NullMarked
 package org.hito.firms.abroad.web;
 

@@ -14,7 +14,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Anchor firms and whom they pull, for programs. */
+/** The REST endpoints for anchor firms and their linked firms. */
 @RestController
 class AnchorApi {
 

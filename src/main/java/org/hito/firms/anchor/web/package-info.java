@@ -1,4 +1,4 @@
-/** Anchor firms as a picture and a table, and for programs. */
+/** The pages and REST endpoints of anchor firms. */
 @NullMarked
 package org.hito.firms.anchor.web;
 

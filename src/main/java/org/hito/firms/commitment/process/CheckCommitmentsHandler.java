@@ -9,7 +9,7 @@ import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 
-/** Hands out the commitments whose day has passed, and keeps what became of each. */
+/** Prefills the task's form with the expired commitments, and stores the result of each. */
 @Component
 class CheckCommitmentsHandler implements FormHandler<CheckCommitmentsForm> {
 

@@ -9,11 +9,11 @@ import org.hito.workflow.task.TaskScope;
 import org.hito.workflow.task.TaskScopes;
 import org.springframework.stereotype.Component;
 
-/** Tasks about commitments are for the director of the initiative. */
+/** Assigns the tasks about commitments to the initiative's director. */
 @Component
 class CommitmentTasks implements TaskScopes {
 
-    /** Working days in which the director should know (ours). */
+    /** The working days that the director has to record the results (Hito's own choice). */
     private static final int TO_TELL = 10;
 
     private final CommitmentChecks checks;

@@ -13,7 +13,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Commitments and what became of them, for programs. */
+/** The REST endpoints for commitments and their results. */
 @RestController
 class CommitmentApi {
 

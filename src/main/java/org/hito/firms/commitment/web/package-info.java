@@ -1,4 +1,4 @@
-/** Commitments and what became of them, for people and programs. */
+/** The pages and REST endpoints of commitments and their results. */
 @NullMarked
 package org.hito.firms.commitment.web;
 

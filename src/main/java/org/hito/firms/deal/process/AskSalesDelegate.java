@@ -6,7 +6,7 @@ import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.hito.firms.deal.Sales;
 import org.springframework.stereotype.Component;
 
-/** Asks each firm what it sold since, and says whether to wait for another time. */
+/** Sends the sales follow-up question to each firm, and sets whether another round follows. */
 @Component
 class AskSalesDelegate implements JavaDelegate {
 

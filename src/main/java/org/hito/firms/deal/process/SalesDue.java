@@ -8,7 +8,7 @@ import org.hito.firms.encounter.FollowUp;
 import org.hito.workflow.engine.ModelBean;
 import org.springframework.stereotype.Component;
 
-/** The day on which firms are asked next what they sold. */
+/** Gives the process model the date of the next sales follow-up. */
 @Component("salesDue")
 public class SalesDue implements ModelBean {
 

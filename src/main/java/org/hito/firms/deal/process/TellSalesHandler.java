@@ -11,7 +11,7 @@ import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 
-/** What a firm that was called says it sold. */
+/** Handles the task in which the team calls a firm and records its sales. */
 @Component
 class TellSalesHandler implements FormHandler<TellSalesForm> {
 

@@ -1,4 +1,4 @@
-/** How {@code encounter} and {@code firm-call} ask for what firms sold. It translates and holds no rule. */
+/** Connects the models {@code encounter} and {@code firm-call} to the sales follow-up. Contains no business rules. */
 @NullMarked
 package org.hito.firms.deal.process;
 

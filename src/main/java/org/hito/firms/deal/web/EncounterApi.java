@@ -21,7 +21,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Encounters and what came of them, for programs. */
+/** The REST endpoints for reading firm events and their results. */
 @RestController
 class EncounterApi {
 

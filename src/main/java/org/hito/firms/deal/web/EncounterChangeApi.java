@@ -9,7 +9,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Lists the changes to an encounter and its results. */
+/** Lists the changes to a firm event and its results. */
 @RestController
 class EncounterChangeApi {
     private final Encounters encounters;

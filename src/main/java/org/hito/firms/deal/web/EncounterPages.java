@@ -37,7 +37,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** Encounters of an initiative, one of them, and what all of them brought. */
+/** The pages of firm events: an initiative's list with the total results, and a single event. */
 @Controller
 class EncounterPages {
 
@@ -115,7 +115,7 @@ class EncounterPages {
         return list.empty("calendar-event", "encounter.none", "encounter.none.text");
     }
 
-    /** Each has a picture of its own, since nothing is converted; the rows that have none of it are left out. */
+    /** Groups the rows by currency, one chart each, because nothing is converted. Omits rows without sales in that currency. */
     private static Map<String, List<Row>> currencies(List<Row> rows) {
         Map<String, List<Row>> currencies = new TreeMap<>();
         rows.stream()

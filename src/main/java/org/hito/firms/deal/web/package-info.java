@@ -1,4 +1,4 @@
-/** Encounters and what came of them, for people and programs. */
+/** The pages and REST endpoints of firm events, their results and deals. */
 @NullMarked
 package org.hito.firms.deal.web;
 

@@ -12,7 +12,7 @@ import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 
-/** What a firm that was called says to an invitation. */
+/** Handles the task in which the team calls a firm and records its reply to an invitation. */
 @Component
 class AnswerInvitationHandler implements FormHandler<AnswerInvitationForm> {
 

@@ -1,6 +1,6 @@
 package org.hito.firms.encounter.process;
 
-/** How an encounter went, or why it did not take place. */
+/** The form data on how a firm event went, or why it did not take place. */
 public record ConcludeEncounterForm(Held held, String summary) {
 
     enum Held {

@@ -17,7 +17,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** How the encounter went. */
+/** Handles the task that records how a firm event went. */
 @Component
 class ConcludeEncounterHandler implements FormHandler<ConcludeEncounterForm> {
 
@@ -36,7 +36,7 @@ class ConcludeEncounterHandler implements FormHandler<ConcludeEncounterForm> {
         this.messages = messages;
     }
 
-    /** Nothing took place before its first day; that it will not can be said at any time. */
+    /** Offers "took place" only from the event's first day. "Did not take place" is always offered. */
     @Override
     public FormPrefill prefill(TaskFacts task) {
         boolean begun = !calendar.ahead(
@@ -54,7 +54,7 @@ class ConcludeEncounterHandler implements FormHandler<ConcludeEncounterForm> {
                                         .toList()));
     }
 
-    /** It is told when the encounter is over, which may be in months. */
+    /** Not offered as the next task, because the event may be months away. */
     @Override
     public boolean offeredNext() {
         return false;

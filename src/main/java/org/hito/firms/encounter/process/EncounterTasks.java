@@ -18,14 +18,14 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Tasks of an encounter are for the team of its initiative, bear its name and lead to its page. */
+/** Assigns a firm event's tasks to its initiative's team, titles them with its name and links them to its page. */
 @Component
 class EncounterTasks implements TaskScopes, TaskSubjects, TaskAside {
 
-    /** Working days after the last day in which it should be told how it went (ours). */
+    /** The working days after the event's last day in which to conclude it (Hito's own choice). */
     private static final int TO_TELL = 3;
 
-    /** The form that is filled in before the encounter; the other one comes after it. */
+    /** The form of the task before the event. The other task comes after it. */
     private static final String PLAN = "plan-meetings";
 
     private final Encounters encounters;

@@ -6,7 +6,7 @@ import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.hito.firms.encounter.TellGuests;
 import org.springframework.stereotype.Component;
 
-/** Asks each firm whether it comes. */
+/** Sends the invitations to a firm event. */
 @Component
 class InviteFirmsDelegate implements JavaDelegate {
 

@@ -13,7 +13,7 @@ import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 
-/** Hands out who should meet whom, as it is proposed, and takes what the team made of it. */
+/** Prefills the task's form with the proposed meetings, and stores the team's plan. */
 @Component
 class PlanMeetingsHandler implements FormHandler<PlanMeetingsForm> {
 

@@ -1,4 +1,4 @@
-/** Delegates and form handlers of {@code encounter}. They translate and hold no rule. */
+/** Delegates and form handlers of the model {@code encounter}. They contain no business rules. */
 @NullMarked
 package org.hito.firms.encounter.process;
 

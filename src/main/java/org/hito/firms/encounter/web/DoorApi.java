@@ -10,7 +10,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Firms at an encounter, for programs. */
+/** The REST endpoint for the guest list of a firm event. */
 @RestController
 @RequestMapping("/api/encounters/{id}/guests")
 class DoorApi {

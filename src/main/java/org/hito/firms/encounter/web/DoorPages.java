@@ -27,7 +27,10 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.ResponseBody;
 
-/** The list at the door: each mark is a form, which the script of the page keeps on the phone until there is network. */
+/**
+ * The check-in page of a firm event. Each check-in is a form, which the page's script stores on the phone while it is
+ * offline.
+ */
 @Controller
 @RequestMapping("/encounters")
 class DoorPages {
@@ -77,7 +80,10 @@ class DoorPages {
         return commands.run(MarkGuests.class, Target.of(DoorApi.of(id)), sent);
     }
 
-    /** Keeps the page on the phone. It has to lie where the pages lie that it keeps. */
+    /**
+     * Serves the service worker that caches the page for offline use. It must be served under the same path as the pages
+     * that it controls.
+     */
     @GetMapping("/door-worker.js")
     ResponseEntity<Resource> worker() {
         return ResponseEntity.ok()

@@ -1,4 +1,4 @@
-/** The list at the door of an encounter, for phones and programs. */
+/** The check-in page and the guest list endpoint of a firm event. */
 @NullMarked
 package org.hito.firms.encounter.web;
 

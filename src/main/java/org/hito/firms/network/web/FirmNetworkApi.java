@@ -13,7 +13,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Networks of firms, for programs. */
+/** The REST endpoints for networks of firms. */
 @RestController
 class FirmNetworkApi {
 

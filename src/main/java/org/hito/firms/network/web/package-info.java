@@ -1,4 +1,4 @@
-/** Networks of firms, for people and programs. */
+/** The pages and REST endpoints of firm networks. */
 @NullMarked
 package org.hito.firms.network.web;
 

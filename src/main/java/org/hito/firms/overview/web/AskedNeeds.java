@@ -8,10 +8,10 @@ import org.hito.platform.Constants;
 import org.hito.platform.Ids;
 import org.jspecify.annotations.Nullable;
 
-/** Which needs are asked for, as it stands in an address. */
+/** The query parameters that filter a list of needs. */
 record AskedNeeds(@Nullable String standing, @Nullable String area, @Nullable String firm) {
 
-    /** A firm that can be none of ours needs nothing. */
+    /** Replaces an invalid firm id, so that nothing matches. */
     private static final UUID NOBODY = new UUID(0, 0);
 
     NeedFilter filter() {

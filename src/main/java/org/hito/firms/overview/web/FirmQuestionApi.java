@@ -12,12 +12,12 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Who is asked what it needs, and who is likely to leave, for programs. */
+/** The REST endpoints for open questions to firms and for the firms that are likely to leave. */
 @RestController
 @RequestMapping("/api/initiatives/{id}/needs")
 class FirmQuestionApi {
 
-    /** A list that is told whole. */
+    /** A list without paging. */
     record All<T>(List<T> items) {}
 
     private final FirmQuestions questions;

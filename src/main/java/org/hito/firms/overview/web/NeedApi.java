@@ -18,7 +18,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** What firms need and what answers it, for programs. */
+/** The REST endpoints for the needs of firms, with their answers and referrals. */
 @RestController
 class NeedApi {
 

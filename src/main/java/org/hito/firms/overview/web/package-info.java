@@ -1,4 +1,4 @@
-/** What firms need, for people and programs. */
+/** The pages and REST endpoints of firms' needs. */
 @NullMarked
 package org.hito.firms.overview.web;
 

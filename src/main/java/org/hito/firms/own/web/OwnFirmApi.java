@@ -14,7 +14,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The same for programs of the firm. */
+/** The REST endpoint with which a firm's account reads its own firm. */
 @RestController
 @RequestMapping("/api/firm")
 @OpenToFirms
@@ -27,10 +27,11 @@ class OwnFirmApi {
     }
 
     /**
-     * @param initiatives where it takes part and can say what it needs
-     * @param questions that wait for its answer
-     * @param encounters to which it is invited; an answer to {@code question} tells whether it comes, also another one later
-     * @param sections what it needs, got, gave and earned, and with whom it works
+     * @param initiatives those in which it takes part and can state a need
+     * @param questions its unanswered questions
+     * @param encounters the firm events to which it is invited; it replies, or changes its reply, by answering
+     *     {@code question}
+     * @param sections its needs, benefits, contributions, gains and partners
      */
     record OwnFirmJson(
             UUID id,

@@ -43,7 +43,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What somebody of a firm sees of it after signing in, and the two forms by which it speaks. */
+/** The pages of a firm's account: the firm's own profile, and the forms to state a need and to answer a question. */
 @Controller
 @RequestMapping("/firm")
 @OpenToFirms
@@ -74,7 +74,7 @@ class OwnFirmPages {
         this.directory = directory;
     }
 
-    /** A question with the name of who asks. */
+    /** An open question with the name of the initiative that sent it. */
     record Waiting(FirmQuestion question, String initiative, List<Told> told) {}
 
     @GetMapping
@@ -93,7 +93,7 @@ class OwnFirmPages {
         model.addAttribute(
                 "asked",
                 firm.questions().stream()
-                        // invitations stand with their encounters
+                        // invitations are listed with their events
                         .filter(it -> it.question().about() != Asked.INVITATION)
                         .map(it -> new Waiting(
                                 it.question(),
@@ -195,7 +195,7 @@ class OwnFirmPages {
         return HOME;
     }
 
-    /** What was typed is not lost. */
+    /** Returns the typed values, to show the form again. */
     private static ObjectNode again(Handed handed, MultiValueMap<String, String> typed) {
         return FormBody.edit(handed.schema(), typed, handed.initial());
     }

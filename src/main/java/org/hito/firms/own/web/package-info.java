@@ -1,4 +1,4 @@
-/** The page of one's own firm, and the same for programs. */
+/** The pages and the REST endpoint of a firm's own account. */
 @NullMarked
 package org.hito.firms.own.web;
 

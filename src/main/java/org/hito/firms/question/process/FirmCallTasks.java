@@ -26,11 +26,11 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Calls are for the team of the initiative, name the firm and show what it is called about, and whom of it one can reach. */
+/** Assigns the tasks to call a firm to the initiative's team. Each shows the firm, the subject of the call and the contacts. */
 @Component
 class FirmCallTasks implements TaskScopes, TaskSubjects, TaskAside {
 
-    /** Working days in which a firm should be called (ours). */
+    /** The working days within which a firm should be called (Hito's own choice). */
     private static final int TO_CALL = 10;
 
     private final FirmQuestions questions;
@@ -114,7 +114,7 @@ class FirmCallTasks implements TaskScopes, TaskSubjects, TaskAside {
         return List.of(new Section(text("business.call.about"), true, lines));
     }
 
-    /** Whoever agreed since the task came up is named: a task says how things stand when it is read. */
+    /** Describes whether the firm can be mailed now. A contact who consented after the task was created is named. */
     private String mails(FirmQuestion it) {
         if (!mail.leaves()) {
             return text("business.call.mails.none");

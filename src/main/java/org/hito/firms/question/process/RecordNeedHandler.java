@@ -11,7 +11,7 @@ import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 
-/** What a firm that was called says it needs. */
+/** Handles the task in which the team calls a firm and records its need. */
 @Component
 class RecordNeedHandler implements FormHandler<RecordNeedForm> {
 

@@ -13,7 +13,7 @@ import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 
-/** What a firm that was called says that an answer brought it. */
+/** Handles the task in which the team calls a firm and records the outcome of an answered need. */
 @Component
 class RecordOutcomeHandler implements FormHandler<RecordOutcomeForm> {
 

@@ -1,4 +1,4 @@
-/** The form handlers and the scope of the tasks of {@code firm-call}. They translate and hold no rule. */
+/** The form handlers and the task scope of {@code firm-call}. They contain no business rules. */
 @NullMarked
 package org.hito.firms.question.process;
 

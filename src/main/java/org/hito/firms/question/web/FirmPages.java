@@ -23,7 +23,10 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What a firm sees at the address that it got by mail: that question and nothing else. Only a button answers it. */
+/**
+ * The page behind the secret link that a firm receives by mail. It shows only that question, and only submitting the form
+ * answers it.
+ */
 @Controller
 @RequestMapping("/firms/{secret}")
 class FirmPages {
@@ -62,7 +65,7 @@ class FirmPages {
             Model model) {
         Opened opened = links.open(secret);
         if (opened.over()) {
-            // whoever had the page open reads why nobody waits for an answer any more
+            // a user who still had the page open is shown why the question is closed
             return "redirect:/firms/{secret}";
         }
         Handed handed = links.handed(opened);
@@ -76,11 +79,11 @@ class FirmPages {
             return show(secret, opened, handed, data, invalid.fieldErrors(), response, model);
         }
         alone(response);
-        // whoever loads the page again does not answer again
+        // redirect, so that a reload does not submit again
         return "redirect:/firms/{secret}?told=true";
     }
 
-    /** Whoever got the mail wants no more of them. */
+    /** Unsubscribes the mail's recipient. */
     @NotACommand(value = NotACommand.Reason.SECRET_LINK, api = "POST /api/contacts/{id}/withdraw")
     @PostMapping("/stop")
     String stop(@PathVariable String secret, HttpServletResponse response, Model model) {
@@ -108,7 +111,7 @@ class FirmPages {
         return PAGE;
     }
 
-    /** Nobody keeps the address: neither a cache, nor a search engine, nor the page that one goes to next. */
+    /** Keeps the secret link out of caches, search engines and Referer headers. */
     private static void alone(HttpServletResponse response) {
         response.setHeader("Cache-Control", "no-store");
         response.setHeader("X-Robots-Tag", "noindex");

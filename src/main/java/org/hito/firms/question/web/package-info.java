@@ -1,4 +1,4 @@
-/** Where firms answer, without an account. */
+/** The pages on which firms answer questions without an account. */
 @NullMarked
 package org.hito.firms.question.web;
 

@@ -11,7 +11,7 @@ import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 
-/** When a firm that was called says it pays. */
+/** Handles the task in which the team calls a firm and records when it will pay. */
 @Component
 class TellPaymentHandler implements FormHandler<TellPaymentForm> {
 

@@ -1,4 +1,4 @@
-/** The form handler of a call about a payment. It translates and holds no rule. */
+/** The form handler of a call about a payment. It contains no business rules. */
 @NullMarked
 package org.hito.firms.reminder.process;
 

@@ -21,7 +21,10 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Deliveries of services by API, and what the council is asked to allow; a delivery is the form {@code deliver-service}. */
+/**
+ * The REST endpoints for reading service deliveries and exception requests. A delivery is recorded with the form
+ * {@code deliver-service}.
+ */
 @RestController
 @RequestMapping("/api")
 class DeliveryApi {
@@ -35,10 +38,10 @@ class DeliveryApi {
     }
 
     /**
-     * @param earlier delivery that stands in the way
-     * @param item of the council
-     * @param round that decided it
-     * @param delivery that made use of it
+     * @param earlier the delivery that blocks it
+     * @param item the council's matter
+     * @param round the round that decided it
+     * @param delivery the delivery that used the exception
      */
     record OverrideJson(
             UUID id,

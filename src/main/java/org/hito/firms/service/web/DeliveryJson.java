@@ -12,11 +12,11 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * A service given to a firm, for programs.
+ * A service delivery in the REST API.
  *
- * @param charging of the service on that day
- * @param override id of the request by which the council allowed to give it again
- * @param price what the firm is to pay; {@code /api/charges/{id}} with the id of the delivery says what it paid
+ * @param charging whether the service was free or charged on that day
+ * @param override the id of the council's exception that allowed the repetition
+ * @param price what the firm must pay; {@code /api/charges/{id}} with the delivery's id shows what it paid
  */
 record DeliveryJson(
         UUID id,

@@ -26,7 +26,10 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.context.request.NativeWebRequest;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** Giving a service to a firm; a refusal for an earlier one leads on to the council. */
+/**
+ * The pages for delivering a service to a firm. If an earlier delivery blocks it, the user can request an exception from the
+ * council.
+ */
 @Controller
 @RequestMapping("/services/{id}")
 class DeliveryPages {
@@ -53,10 +56,10 @@ class DeliveryPages {
     }
 
     /**
-     * The firm is looked for first, then comes the form about it.
+     * Shows the search for the firm first, and then the form.
      *
-     * @param q words of its name, or the beginning of its tax id
-     * @param firm that was chosen
+     * @param q words of its name, or the start of its tax id
+     * @param firm the chosen firm
      */
     @TodayOnly
     @GetMapping("/deliver")

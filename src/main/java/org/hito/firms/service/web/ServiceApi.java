@@ -21,7 +21,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The catalogue of services by API; what is sent is the form {@code register-service}. */
+/** The REST endpoints for reading the catalogue of services. A service is added with the form {@code register-service}. */
 @RestController
 @RequestMapping("/api/services")
 class ServiceApi {
@@ -35,10 +35,10 @@ class ServiceApi {
     }
 
     /**
-     * @param initiative that offers it
+     * @param initiative the initiative that offers it
      * @param price null if it is free, like the currency
-     * @param offered false once it was retired
-     * @param deliveries how often it was given
+     * @param offered false once it is retired
+     * @param deliveries how often it was delivered
      */
     record ServiceJson(
             UUID id,

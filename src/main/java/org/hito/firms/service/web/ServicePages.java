@@ -28,7 +28,7 @@ import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 
-/** The catalogue of services, of the community and of an initiative, and a service with whom it was given to. */
+/** The pages of the service catalogue, for the community and for one initiative, and of one service with its deliveries. */
 @Controller
 class ServicePages {
 
@@ -144,7 +144,7 @@ class ServicePages {
                 .empty(service.deliveries() > 0 ? "delivery.deliveries.restricted" : "delivery.deliveries.none");
     }
 
-    /** Whoever may register a service may also deliver and retire one. */
+    /** The permission to register a service also covers delivering and retiring one. */
     private boolean registers(Initiative initiative) {
         return commands.permits(RegisterService.class, new OwnInitiatives(List.of(initiative)));
     }

@@ -1,3 +1,3 @@
-/** Services and their delivery over HTTP: pages, forms, and the same for programs. */
+/** The pages and REST endpoints of services and their deliveries. */
 @org.jspecify.annotations.NullMarked
 package org.hito.firms.service.web;
