@@ -5,8 +5,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The answers of one level so far: those that are valid, and those that conditions look at, which include a refused answer
- * of the right type, so that one mistake does not hide the fields that hang on it.
+ * Collects the answers of one nesting level during validation. Hide conditions also see rejected answers of the right type,
+ * so that one mistake does not hide the fields that depend on it.
  */
 final class Answers {
     private final ObjectNode valid = JsonNodeFactory.instance.objectNode();

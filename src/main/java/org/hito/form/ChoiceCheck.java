@@ -8,7 +8,7 @@ import org.hito.form.ValueCheck.Result;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
-/** Checks what is picked: a tick, options, documents. */
+/** Validates the answers of checkboxes, choice fields and file fields. */
 final class ChoiceCheck {
     private static final int LONGEST_ID = 100;
 

@@ -2,7 +2,7 @@ package org.hito.form;
 
 import java.util.Set;
 
-/** Which attributes a component of each kind may carry; those that change nothing on the server are let through. */
+/** The attributes allowed on each type of form component. Attributes that have no effect on the server are accepted too. */
 final class ComponentAttributes {
     private static final Set<String> FORM = Set.of(
             "title",

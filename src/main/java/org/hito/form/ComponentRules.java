@@ -6,7 +6,7 @@ import org.hito.form.modeler.ModelerDefaults;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What one component must satisfy by itself. */
+/** Validates the definition of a single form component. */
 final class ComponentRules {
     private static final int LONGEST_TEXT = 20_000;
 
@@ -21,7 +21,7 @@ final class ComponentRules {
         this.problems = problems;
     }
 
-    /** @param earlier names of the fields before it on the same level */
+    /** @param earlier the keys of the preceding fields on the same level */
     void check(Set<String> earlier) {
         attributes();
         texts();

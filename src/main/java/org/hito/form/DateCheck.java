@@ -7,7 +7,7 @@ import org.hito.form.ValueCheck.Result;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
-/** Checks a day of the calendar, {@code YYYY-MM-DD}, within the years that anybody means. */
+/** Validates a date answer: {@code YYYY-MM-DD}, within a plausible range of years. */
 final class DateCheck {
     private static final Pattern ISO_DATE = Pattern.compile("[0-9]{4}-[0-9]{2}-[0-9]{2}");
     private static final LocalDate FIRST_DATE = LocalDate.of(1900, 1, 1);

@@ -11,9 +11,9 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Answers to an earlier version of a form, under the keys and in the units of this one. A field whose unit changes gets a new key
- * and says which one it had ({@code properties.formerly}) and how many of today's units one of then was ({@code formerlyIn}), so
- * that programs written for the earlier version go on working and nobody types again what is known.
+ * Converts answers from an earlier version of a form to the current keys and units. A field whose unit changes gets a new
+ * key, and declares its old key ({@code properties.formerly}) and the conversion factor to the new unit
+ * ({@code formerlyIn}). So existing API clients keep working, and users need not retype answers.
  */
 final class EarlierAnswers {
     static final String KEY = "formerly";
@@ -21,7 +21,10 @@ final class EarlierAnswers {
 
     private EarlierAnswers() {}
 
-    /** The same answers; a copy where something is renamed. Whoever sends the old key beside the new one has it from the initial data. */
+    /**
+     * Returns the answers under the current keys, as a copy if any key is renamed. If a client sends both the old and the
+     * new key, the old one wins, because the new one came from the initial data.
+     */
     static ObjectNode renamed(List<FormField> fields, ObjectNode answers) {
         if (!renames(fields)) {
             return answers;
@@ -53,7 +56,7 @@ final class EarlierAnswers {
                         number.multiply(new BigDecimal(field.properties().getOrDefault(UNIT, "1")))));
     }
 
-    /** Takes out what this version does not ask any more, in rows and groups too. */
+    /** Removes the answers for which this version has no field, also in rows and groups. */
     static void dropUnknown(List<FormField> fields, ObjectNode answers) {
         Set<String> known = keys(fields).collect(Collectors.toSet());
         answers.retain(known);
@@ -74,7 +77,7 @@ final class EarlierAnswers {
         return fields.stream().flatMap(it -> it.hasKey() ? Stream.of(it.key()) : keys(it.children()));
     }
 
-    /** The objects that hold the answers to what stands in a group or a list. */
+    /** Returns the objects that contain the answers of a group or of a list's rows. */
     private static Stream<ObjectNode> levels(FormField container, ObjectNode answers) {
         if (!container.type().isContainer()) {
             return Stream.empty();

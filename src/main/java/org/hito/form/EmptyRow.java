@@ -4,7 +4,7 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Whether nobody entered anything in a row: no value, or only what the page offered by itself. */
+/** Tests whether a list row is empty: it has no values, or only defaults. */
 final class EmptyRow {
     private EmptyRow() {}
 

@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 import org.springframework.context.MessageSource;
 
 /**
- * Errors in words, by field; in the summary they come in the order of the page, those without a field last. A field that is not the
- * only one of its name is told with the group that it stands in.
+ * Indexes a form's error messages by field, and builds the error summary in page order, with errors that have no field last.
+ * A field with an ambiguous label is prefixed with its group.
  */
 final class ErrorIndex {
     private final Map<String, String> messages = new LinkedHashMap<>();
@@ -36,11 +36,11 @@ final class ErrorIndex {
     }
 
     /**
-     * Where a field stands.
+     * The position of a field in the form.
      *
-     * @param row the row around it, with what parts it from the name of the field
-     * @param group the group around it, told as a field is; empty if there is none
-     * @param shared names that more than one field has there
+     * @param row the label of the enclosing row, with its separator
+     * @param group the label of the enclosing group, qualified like a field's; empty if there is none
+     * @param shared the labels that several fields there have in common
      */
     private record Place(String row, String group, Set<String> shared) {
 

@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import org.springframework.context.MessageSource;
 
-/** Finds the sentence for an error: the one for this kind of field if there is one, else the one for the code. */
+/** Finds the message for a field error: the one specific to the field's type, or else the general one for the error code. */
 final class ErrorMessages {
 
     private static final Pattern DAY = Pattern.compile("\\d{4}-\\d{2}-\\d{2}");
@@ -27,7 +27,7 @@ final class ErrorMessages {
         return text == null ? fallback : text;
     }
 
-    /** A day as people write it, and money with its currency. */
+    /** Formats the limit: a date in the user's format, and money with its currency. */
     private static Object limit(FieldError error, Locale locale) {
         Object limit = error.args().getOrDefault("limit", "");
         Object currency = error.args().get("currency");

@@ -5,7 +5,7 @@ import com.google.re2j.PatternSyntaxException;
 import java.util.function.Consumer;
 import tools.jackson.databind.JsonNode;
 
-/** What a field proposes must pass its own rules: the example of its pattern, and its default. */
+/** Checks that a field's default value and the example for its pattern pass the field's own validation. */
 final class ExampleRules {
     private ExampleRules() {}
 
@@ -25,7 +25,7 @@ final class ExampleRules {
         }
     }
 
-    /** For components without other problems; what lies inside one is read when its own turn comes. */
+    /** Only for components with no other problems. Nested components are checked separately. */
     static void check(JsonNode component, Consumer<SchemaReason> refuse) {
         if (component.has("components")) {
             return;

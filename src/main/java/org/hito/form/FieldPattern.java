@@ -4,11 +4,11 @@ import com.google.re2j.Pattern;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** A regular expression in RE2, whose time grows with the text only, and an example that satisfies it. */
+/** A field's regular expression, with an example that matches it. Uses RE2, which runs in linear time. */
 public record FieldPattern(String expression, String example) {
     private static final Map<String, Pattern> COMPILED = new ConcurrentHashMap<>();
 
-    /** Whether the expression is found in the text, as Camunda Forms does; anchors are the author's. */
+    /** Whether the expression matches anywhere in the text, as in Camunda Forms. The form's author must add any anchors. */
     public boolean accepts(String text) {
         return COMPILED.computeIfAbsent(expression, Pattern::compile)
                 .matcher(text)

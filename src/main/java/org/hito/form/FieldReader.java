@@ -9,9 +9,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** Verified components as typed fields. */
+/** Converts validated JSON form components to {@link FormField} objects. */
 final class FieldReader {
-    /** Of a number that says nothing of them. */
+    /** The decimals allowed for a number field that specifies none. */
     private static final int MOST_DECIMALS = 6;
 
     private FieldReader() {}
@@ -59,7 +59,7 @@ final class FieldReader {
                 properties(component));
     }
 
-    /** What Modeler puts before or behind the value stands with the name; a number has its unit beside it. */
+    /** Appends the prefix or suffix set in Camunda Modeler to the label. A number shows it as its unit instead. */
     private static String label(JsonNode component, FieldType type) {
         String label =
                 component.path("label").asString(component.path("dateLabel").asString(""));

@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The kinds of component that a form may be made of. */
+/** The supported types of form component. */
 public enum FieldType {
     TEXTFIELD("textfield"),
     TEXTAREA("textarea"),
@@ -41,7 +41,7 @@ public enum FieldType {
         return camundaName;
     }
 
-    /** The names of those that people answer. */
+    /** Returns the names of the types that take input, separated by commas. */
     static String answered() {
         return Stream.of(values())
                 .filter(it -> !it.isContainer() && it != TEXT && it != SEPARATOR)
@@ -49,7 +49,7 @@ public enum FieldType {
                 .collect(Collectors.joining(", "));
     }
 
-    /** Whether the answer is one or several of stated options. */
+    /** Whether the answer is one or several of a list of options. */
     public boolean isChoice() {
         return this == SELECT || this == RADIO || isMultipleChoice();
     }

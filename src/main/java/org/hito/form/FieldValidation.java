@@ -4,10 +4,10 @@ import java.math.BigDecimal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an answer must satisfy. Lengths count characters (code points) after surrounding space is taken off; texts always
- * have a {@code maxLength}.
+ * The constraints on a field's answer. Lengths count code points after trimming. Text fields always have a
+ * {@code maxLength}.
  *
- * @param increment what a number is a multiple of
+ * @param increment a number must be a multiple of this
  */
 public record FieldValidation(
         boolean required,

@@ -1,8 +1,8 @@
 package org.hito.form;
 
-/** What a file field takes: an HTML {@code accept} list (empty for any) and one or several documents. */
+/** The constraints of a file field: an HTML {@code accept} list (empty for any type), and whether it takes several files. */
 public record FileRule(String accept, boolean multiple) {
-    /** More documents than this are refused in every file field. */
+    /** The maximum number of files in any file field. */
     public static final int MAX_FILES = 50;
 
     int max() {

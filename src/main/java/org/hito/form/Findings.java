@@ -6,7 +6,10 @@ import java.util.Locale;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
 
-/** Collects what a check finds; bounded, because a hostile sender chooses how much there is to find. */
+/**
+ * Collects the errors and document references found during validation. The number of errors is capped, because a malicious
+ * client controls how many there are.
+ */
 final class Findings {
     private static final int MOST = 1000;
     private static final int LONGEST_PATH = 200;

@@ -7,14 +7,14 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Turns the parameters of the HTML that {@code templates/form/fields.html} renders into the JSON that the interface takes.
- * Uploaded files come as ids of documents under the name of their field. Parameters that start with {@code _} are the
- * page's own; every other one that is no field is kept, so that the check refuses it.
+ * Converts the parameters of the HTML form that {@code templates/form/fields.html} renders to the JSON that the REST API
+ * accepts. Uploaded files arrive as document ids under their field's name. Parameters that start with {@code _} belong to
+ * the page. Other unknown parameters are passed on, so that validation rejects them.
  */
 public final class FormBody {
     /** Parameter that says which button was pressed. */
     public static final String ACTION = "_action";
-    /** Parameter that names a tick, a choice, a list or a row that the page showed, whether or not it sent a value. */
+    /** The parameter that names a checkbox, choice, list or row that the page showed, whether or not it sent a value. */
     static final String SHOWN = "_shown";
 
     private static final int MOST_PARAMETERS = 50_000;
@@ -28,9 +28,9 @@ public final class FormBody {
     }
 
     /**
-     * What was entered: empty rows and what the schema hides at this moment left out, unreadable numbers kept as text.
+     * Returns the entered data, without empty rows and currently hidden fields. Unparsable numbers remain text.
      *
-     * @throws TooLarge beyond any size that a form has
+     * @throws TooLarge if the request is larger than any real form
      */
     public static ObjectNode decode(FormSchema schema, MultiValueMap<String, String> params, ObjectNode initial) {
         bound(params);
@@ -39,15 +39,15 @@ public final class FormBody {
         return data;
     }
 
-    /** Whether the button pressed changes the page only (a row more or less, a document taken off, refresh). */
+    /** Whether the pressed button only changes the page: it adds or removes a row, detaches a document or refreshes. */
     public static boolean isEdit(MultiValueMap<String, String> params) {
         return RowAction.of(params.getFirst(ACTION)).isPresent();
     }
 
     /**
-     * What the page shows next: what was entered, with the change that the pressed button asks for. Empty rows stay while
-     * somebody is still at work; after any other button they are dropped beside rows that say something, so that errors name the rows
-     * that are shown.
+     * Returns the data to show next: the input, with the change that the pressed button requests. Empty rows stay while the
+     * user is editing. After any other button they are dropped from lists that have filled rows, so that errors refer to the
+     * rows shown.
      */
     public static ObjectNode edit(FormSchema schema, MultiValueMap<String, String> params, ObjectNode initial) {
         bound(params);
@@ -61,7 +61,7 @@ public final class FormBody {
         return data;
     }
 
-    /** A list that was shown with nothing but blank rows keeps them: no error names them, and the form stays as it was. */
+    /** Keeps the rows of a list that has only blank rows. No error refers to them, and the form stays as it was. */
     private static void keepBlank(List<FormField> fields, ObjectNode data, ObjectNode shown) {
         for (FormField field : fields) {
             if (!field.hasKey()) {

@@ -10,13 +10,13 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Checks data against a schema, however hostile they are; it never throws on JSON of any shape. */
+/** Validates submitted data against a form schema. Safe for malicious input: it never throws, whatever the shape of the JSON. */
 public final class FormData {
-    /** How much of a schema is asked for. */
+    /** How strictly the data are validated. */
     public enum Mode {
-        /** Everything that completing a task needs. */
+        /** Checks everything required to complete a task. */
         COMPLETE,
-        /** Types, options, longest lengths, unknown and read-only keys; what is missing may come later. */
+        /** Checks only types, options, maximum lengths, and unknown and read-only keys. Answers may be missing. */
         DRAFT
     }
 
@@ -27,7 +27,7 @@ public final class FormData {
         this.mode = mode;
     }
 
-    /** @param initial what the form was handed out with; read-only values are taken from it */
+    /** @param initial the form's initial data, from which read-only values are taken */
     public static FormOutcome check(FormSchema schema, ObjectNode sent, ObjectNode initial, Mode mode) {
         FormData check = new FormData(mode);
         ObjectNode answers = EarlierAnswers.renamed(schema.fields(), sent);
@@ -35,14 +35,14 @@ public final class FormData {
         return new FormOutcome(data, check.findings.errors(), check.findings.documents());
     }
 
-    /** What was answered in an earlier version of a form, as the beginning of this one. */
+    /** Converts the answers to an earlier version of a form into initial data for this version. */
     public static ObjectNode carriedOver(FormSchema schema, ObjectNode answers) {
         ObjectNode carried = EarlierAnswers.renamed(schema.fields(), answers.deepCopy());
         EarlierAnswers.dropUnknown(schema.fields(), carried);
         return carried;
     }
 
-    /** What a page shows: the answers that were sent or kept as a draft, with the read-only values of the initial data. */
+    /** Returns the data for a page: the submitted or draft answers, with the read-only values of the initial data. */
     public static ObjectNode overlay(FormSchema schema, ObjectNode answers, ObjectNode initial) {
         return Overlay.of(schema.fields(), answers, initial);
     }

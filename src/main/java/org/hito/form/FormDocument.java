@@ -1,4 +1,4 @@
 package org.hito.form;
 
-/** A document as pages show it: its name, a few words about it (kind, size) and where to get it. */
+/** A document as shown in a form: its name, a short description (type, size) and its download link. */
 public record FormDocument(String id, String name, String about, String href) {}

@@ -2,10 +2,10 @@ package org.hito.form;
 
 import java.util.Optional;
 
-/** Finds the documents that file fields name. */
+/** Looks up the documents that file fields refer to. */
 @FunctionalInterface
 public interface FormDocuments {
-    /** For forms whose documents nobody keeps: only ids are shown. */
+    /** For forms without a document store. Only the ids are shown. */
     FormDocuments NONE = id -> Optional.empty();
 
     Optional<FormDocument> find(String id);

@@ -13,11 +13,12 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * One component of a form.
  *
- * @param key name of its value in the object it stands in; empty for texts, separators and groups that hold no object
- * @param path keys joined by dots through groups and lists, without row numbers; ends in the component's id if it has no key
- * @param text Markdown of a text block, otherwise empty
- * @param readonly whether it, or the group around it, is only shown
- * @param defaultValue what the page offers first
+ * @param key the name of its value in the enclosing object; empty for texts, separators and groups without their own object
+ * @param path the keys joined by dots through groups and lists, without row numbers; ends in the component's id if it has no
+ *     key
+ * @param text the Markdown of a text block, otherwise empty
+ * @param readonly whether it or its enclosing group is read-only
+ * @param defaultValue the value that the page preselects
  * @param rows set for lists
  * @param files set for file fields
  */
@@ -38,10 +39,13 @@ public record FormField(
         List<FormField> children,
         Map<String, String> properties) {
 
-    /** Property of a number that is an amount of money: a code such as {@code COP}, the key of the choice that says it, or {@link #GIVEN}. */
+    /**
+     * The property that marks a number as money. Its value is a code such as {@code COP}, the key of the field that selects
+     * the currency, or {@link #GIVEN}.
+     */
     static final String CURRENCY = "currency";
 
-    /** Property of a number: what stands beside it. */
+    /** The property with the unit shown beside a number. */
     static final String UNIT = "unit";
 
     /** Property of a number whose unit depends on a choice: the key of that choice. */
@@ -50,19 +54,22 @@ public record FormField(
     /** Prefix of the properties that give the unit for each option of that choice. */
     static final String UNIT_OF_OPTION = "unit.";
 
-    /** Property of a group or list that can be left out and is folded away until somebody needs it. */
+    /** The property of an optional group or list that is collapsed until the user opens it. */
     static final String FOLDED = "folded";
 
-    /** Property of a field that another form has asked already: that form and the field in it. */
+    /** The property of a field that is prefilled from another form. It names that form and field. */
     public static final String FROM = "from";
 
-    /** Property of a choice: values that a rule does not allow here, joined by blanks. They are offered elsewhere. */
+    /**
+     * The property of a choice that lists, separated by spaces, the values that a rule forbids here although they are
+     * offered elsewhere.
+     */
     static final String RULED_OUT = "ruledOut";
 
     /** Property of a field that its handler requires for some answers only. Its help says when, so it is not marked as optional. */
     static final String CONDITIONALLY_REQUIRED = "conditionallyRequired";
 
-    /** Stands for the currency that comes with the initial data. */
+    /** Means that the currency is supplied with the initial data. */
     static final String GIVEN = "given";
 
     private static final Pattern CODE = Pattern.compile("[A-Z]{3}");
@@ -80,7 +87,7 @@ public record FormField(
                 .collect(Collectors.joining(" … "));
     }
 
-    /** Whether it is not asked with these answers of its level. */
+    /** Whether the field is hidden, given these answers on its level. */
     public boolean isHiddenBy(ObjectNode answers) {
         return hide.filter(it -> it.hides(answers)).isPresent();
     }
@@ -89,12 +96,12 @@ public record FormField(
         return validation.required();
     }
 
-    /** Whether it can be left out as a whole and is opened only by those who need it. */
+    /** Whether it is optional as a whole and collapsed by default. */
     boolean folded() {
         return properties.containsKey(FOLDED);
     }
 
-    /** How many answers it asks for at first sight. */
+    /** Counts the inputs that are visible without expanding anything. */
     int questions() {
         if (folded() || readonly || type == FieldType.TEXT || type == FieldType.SEPARATOR) {
             return 0;
@@ -104,7 +111,7 @@ public record FormField(
                 : 1;
     }
 
-    /** Labels of what it asks for, in order. */
+    /** Returns the labels of its inputs, in order. */
     List<String> asks() {
         return children.stream()
                 .flatMap(it -> it.type.isContainer() ? it.asks().stream() : Stream.of(it.label))
@@ -133,7 +140,7 @@ public record FormField(
         return money() ? Math.min(validation.decimalDigits(), 2) : validation.decimalDigits();
     }
 
-    /** The currency of an amount where the form itself says it. */
+    /** Returns the currency of an amount if the form fixes it. */
     public Optional<String> currency() {
         return Optional.ofNullable(properties.get(CURRENCY))
                 .filter(it -> CODE.matcher(it).matches());

@@ -3,7 +3,7 @@ package org.hito.form;
 import java.util.List;
 import org.hito.platform.InvalidData;
 
-/** What was sent does not fit its form. */
+/** Thrown if submitted data fail a form's validation. */
 public class FormInvalid extends InvalidData {
 
     private final String form;
@@ -25,7 +25,7 @@ public class FormInvalid extends InvalidData {
         return fieldErrors.stream().anyMatch(FieldError::isByRule);
     }
 
-    /** The rule that refuses it: for the record, without what was typed. */
+    /** Returns the message key of the violated rule for the audit log, without the user's input. */
     @Override
     public String detail() {
         return fieldErrors.stream()

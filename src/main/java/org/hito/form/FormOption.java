@@ -1,4 +1,4 @@
 package org.hito.form;
 
-/** One answer that a choice offers: what is stored and what is read. */
+/** One option of a choice field: the stored value and the displayed label. */
 public record FormOption(String value, String label) {}

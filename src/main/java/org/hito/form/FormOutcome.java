@@ -4,11 +4,11 @@ import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What became of data that somebody sent.
+ * The result of validating submitted form data.
  *
- * @param data the answers in their proper types, read-only values from the initial data, hidden ones left out
- * @param errors all that was refused
- * @param documents every document that the data name
+ * @param data the typed answers, with read-only values from the initial data and without hidden fields
+ * @param errors all validation errors
+ * @param documents every document that the data refer to
  */
 public record FormOutcome(ObjectNode data, List<FieldError> errors, List<NamedDocument> documents) {
     /** A document in a file field: the field's path with row numbers, its {@code accept} list, the document's id. */

@@ -11,7 +11,7 @@ import org.hito.form.typed.TypedText;
 import org.springframework.context.MessageSource;
 import tools.jackson.databind.JsonNode;
 
-/** Writes values the way a reader of one language expects them. */
+/** Formats form values for one locale. */
 record FormReader(MessageSource messages, Locale locale, FormDocuments documents) {
     private static final BigDecimal FIRST_YEAR = BigDecimal.valueOf(1900);
     private static final BigDecimal LAST_YEAR = BigDecimal.valueOf(2200);
@@ -27,7 +27,7 @@ record FormReader(MessageSource messages, Locale locale, FormDocuments documents
         return written(number, true, 0);
     }
 
-    /** With both digits of the cents, or none. */
+    /** Formats money with two decimals or none. */
     String money(JsonNode number) {
         boolean cents = number.decimalValueOpt()
                 .filter(it -> it.stripTrailingZeros().scale() > 0)
@@ -35,7 +35,7 @@ record FormReader(MessageSource messages, Locale locale, FormDocuments documents
         return written(number, true, cents ? CENTS : 0);
     }
 
-    /** As somebody would type it: no grouping, the decimal sign of the language. */
+    /** Formats a number for an input field: no grouping, and the locale's decimal separator. */
     String editable(JsonNode number) {
         return written(number, false, 0);
     }
@@ -62,7 +62,7 @@ record FormReader(MessageSource messages, Locale locale, FormDocuments documents
         }
     }
 
-    /** One value without inner structure, in words. */
+    /** Formats a scalar value as display text. */
     String plain(FormField field, JsonNode value) {
         if (value.isNull()) {
             return "";
@@ -83,7 +83,7 @@ record FormReader(MessageSource messages, Locale locale, FormDocuments documents
                 : TypedText.of(field.properties()).map(it -> it.shown(text)).orElse(text);
     }
 
-    /** A number between two years is one, and a year is not grouped. */
+    /** A number whose limits are both years is treated as a year, which has no thousands separator. */
     private static boolean isYear(FieldValidation rule) {
         return rule.min() != null
                 && rule.max() != null

@@ -10,13 +10,16 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A form within the supported subset: its JSON as clients get it, and the same as typed fields. Immutable. */
+/**
+ * An immutable form definition in the supported subset of Camunda Forms, both as the JSON that clients get and as typed
+ * fields.
+ */
 public final class FormSchema {
     /**
-     * A text that is asked for beside what a form asks, whatever the form is.
+     * An extra text field that can be added to any form.
      *
-     * @param key under which it is answered; no form may have it
-     * @param part label of the part that it stands in
+     * @param key the answer's key; no form may use it
+     * @param part the label of the group that contains it
      */
     public record AskedBeside(String key, String part, String label, String help) {}
 
@@ -33,9 +36,9 @@ public final class FormSchema {
     }
 
     /**
-     * Reads a form. The last folder of {@code file} is the module that owns it, as in {@code forms/creation/x.form}.
+     * Parses a form. The last folder of {@code file} is the module that owns it, as in {@code forms/creation/x.form}.
      *
-     * @throws FormSchemaRefused naming all that lies outside the subset
+     * @throws FormSchemaRefused listing everything that is not supported
      */
     public static FormSchema read(String file, String json) {
         ObjectNode form = SchemaRules.verified(file, json);
@@ -57,7 +60,7 @@ public final class FormSchema {
         return new FormSchema(module, json().put("title", title));
     }
 
-    /** The complete schema as handed out; a copy. */
+    /** Returns a copy of the complete schema, as clients get it. */
     public ObjectNode json() {
         return json.deepCopy();
     }
@@ -71,7 +74,7 @@ public final class FormSchema {
         return fields.stream().anyMatch(it -> it.properties().containsKey(SchemaRules.STEP));
     }
 
-    /** The field at a path of keys; row numbers ({@code actors[2].name}) are passed over. */
+    /** Returns the field at a path of keys. Row numbers ({@code actors[2].name}) are ignored. */
     public Optional<FormField> field(String path) {
         return find(fields, path.replaceAll(ROW_NUMBER, ""));
     }
@@ -89,7 +92,7 @@ public final class FormSchema {
         return Optional.empty();
     }
 
-    /** The same form with title, labels, help and texts replaced where there is one. */
+    /** Returns a copy with the title, labels, help and texts translated where a translation exists. */
     public FormSchema localised(FormTexts texts) {
         ObjectNode copy = json();
         String prefix = module + "." + id();
@@ -98,7 +101,7 @@ public final class FormSchema {
         return new FormSchema(module, copy);
     }
 
-    /** The same form with the choices that name a {@code valuesKey} offering what the map has under it. */
+    /** Returns a copy in which each choice with a {@code valuesKey} offers the map's options for that key. */
     public FormSchema withOptions(Map<String, List<FormOption>> byValuesKey) {
         if (byValuesKey.isEmpty()) {
             return this;
@@ -108,7 +111,7 @@ public final class FormSchema {
         return new FormSchema(module, copy);
     }
 
-    /** The same form with amounts in this currency where what the form is about decides on it. */
+    /** Returns a copy with this currency on the amounts whose currency depends on the form's subject. */
     public FormSchema inCurrency(String code) {
         ObjectNode copy = json();
         SchemaEdits.give(copy.path("components"), code);
@@ -141,14 +144,14 @@ public final class FormSchema {
         return new FormSchema(module, copy);
     }
 
-    /** The same form with a choice that offers these, whatever it offered. */
+    /** Returns a copy in which these options replace those of a choice. */
     public FormSchema withChoice(String path, List<FormOption> options) {
         ObjectNode copy = json();
         SchemaEdits.offer(component(copy, path), options);
         return new FormSchema(module, copy);
     }
 
-    /** The same form with a choice of which a rule does not allow these, which it does not offer either. */
+    /** Returns a copy that marks these values of a choice as forbidden by a rule. They are not among its options. */
     public FormSchema rulingOut(String path, Collection<String> values) {
         if (values.isEmpty()) {
             return this;
@@ -161,21 +164,21 @@ public final class FormSchema {
         return new FormSchema(module, copy);
     }
 
-    /** The same form with a first answer in a field, that people may change. */
+    /** Returns a copy with a default value in a field, which users may change. */
     public FormSchema offering(String path, JsonNode answer) {
         ObjectNode copy = json();
         component(copy, path).set("defaultValue", answer);
         return new FormSchema(module, copy);
     }
 
-    /** The same form with values that are only shown, though they were asked for once. */
+    /** Returns a copy in which these fields are read-only. */
     public FormSchema showing(Collection<String> paths) {
         ObjectNode copy = json();
         paths.forEach(path -> component(copy, path).put("readonly", true));
         return new FormSchema(module, copy);
     }
 
-    /** The same form with other help beside a field, where that depends on what the form is about. */
+    /** Returns a copy with a different help text on a field, for help that depends on the form's subject. */
     public FormSchema helping(String path, String text) {
         ObjectNode copy = json();
         component(copy, path).put("description", text);
@@ -192,7 +195,7 @@ public final class FormSchema {
         return new FormSchema(module, copy);
     }
 
-    /** The same form with a number that takes so many decimals. */
+    /** Returns a copy in which a number accepts the given number of decimals. */
     public FormSchema withDecimals(String path, int decimals) {
         ObjectNode copy = json();
         component(copy, path).put("decimalDigits", decimals);
@@ -239,7 +242,7 @@ public final class FormSchema {
         }
     }
 
-    /** The same form with one more text to write, before all others and in a part of its own. */
+    /** Returns a copy with an extra text field in its own group, before all other fields. */
     public FormSchema asking(AskedBeside question) {
         ObjectNode copy = json();
         ObjectNode part = ((ArrayNode) copy.path("components"))
@@ -266,7 +269,7 @@ public final class FormSchema {
                 .orElseThrow(() -> new IllegalArgumentException("No field " + path + " in form " + id()));
     }
 
-    /** The same form with so many rows asked for in a list, for instance as many as come with the initial data. */
+    /** Returns a copy in which a list starts with the given number of rows, such as the number in the initial data. */
     public FormSchema withRows(String listPath, int rows) {
         if (rows < 0 || rows > RowRule.MAX_ROWS) {
             throw new IllegalArgumentException("A list has 0 to " + RowRule.MAX_ROWS + " rows, not " + rows);

@@ -3,7 +3,7 @@ package org.hito.form;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** A schema lies outside the supported subset; names everything that is wrong with it at once. */
+/** Thrown if a form schema is outside the supported subset. Lists all its problems at once. */
 public class FormSchemaRefused extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -5,13 +5,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * One answer, ready to be read.
+ * One answer, formatted for display.
  *
- * @param text the value in words; empty for items, documents, tables and sections
- * @param items several choices
- * @param columns headings of a table
- * @param rows cells of a table, one for each column
- * @param inside values of a section
+ * @param text the value as text; empty for items, documents, tables and sections
+ * @param items the selected options of a multiple choice
+ * @param columns the headings of a table
+ * @param rows the cells of a table, one per column
+ * @param inside the values of a section
  */
 public record FormValue(
         String path,
@@ -24,7 +24,7 @@ public record FormValue(
         List<List<FormValue>> rows,
         List<FormValue> inside) {
 
-    /** How a value is set. */
+    /** How a value is displayed. */
     public enum Kind {
         LINE,
         PROSE,
@@ -38,12 +38,12 @@ public record FormValue(
         SECTION
     }
 
-    /** Whether there is nothing to read, as in a cell of a table that this row left out. */
+    /** Whether there is nothing to show, as in an empty table cell. */
     public boolean empty() {
         return text.isEmpty() && items.isEmpty() && documents.isEmpty() && rows.isEmpty() && inside.isEmpty();
     }
 
-    /** The value in one line, where there is no room for more; empty for tables and sections. */
+    /** Returns the value as a single line; empty for tables and sections. */
     public String line() {
         return Stream.of(Stream.of(text), items.stream(), documents.stream().map(FormDocument::name))
                 .flatMap(it -> it)

@@ -8,7 +8,7 @@ import org.springframework.context.MessageSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Data with their schema as a document to be read: labels instead of keys, tables for lists, nothing that is empty. */
+/** Converts form data to a read-only display: labels instead of keys, tables for lists, and no empty values. */
 public final class FormValues {
     private final FormReader reader;
 
@@ -21,7 +21,7 @@ public final class FormValues {
         return new FormValues(new FormReader(messages, locale, documents)).level(schema.fields(), data);
     }
 
-    /** One answer by the path of its field, in a row or not; empty where the form asks no such thing. */
+    /** Formats one answer by its field's path, inside or outside a row. Empty if the form has no such field. */
     public static Optional<FormValue> one(
             FormSchema schema,
             String path,
@@ -90,7 +90,7 @@ public final class FormValues {
         }
     }
 
-    /** A column for each field of a row that some row answers. */
+    /** Builds a table with a column for each field that is filled in at least one row. */
     private FormValue table(FormField list, JsonNode rows) {
         List<Column> columns = new ArrayList<>();
         columns(list.children(), List.of(), columns);

@@ -24,17 +24,17 @@ public record FormView(
         List<ErrorLine> summary,
         Map<String, Known> known,
         Map<String, GridView> grids) {
-    /** So many questions, without those that are folded away, are more than people see through on one page. */
+    /** A form with more visible inputs than this is too long for one page. */
     private static final int LONG = 18;
 
     /** One line of the summary; {@code target} is the id of the field, empty if the page has none. */
     public record ErrorLine(String target, String label, String message) {}
 
     /**
-     * An answer that the form begins with.
+     * An answer that is prefilled from another form.
      *
-     * @param source title of the form that it was given in
-     * @param files the documents that it names
+     * @param source that form's title
+     * @param files the documents that it refers to
      */
     public record Known(JsonNode answer, String source, List<FormDocument> files) {
 
@@ -43,7 +43,7 @@ public record FormView(
         }
     }
 
-    /** The same form, telling where answers come from. */
+    /** Returns a copy that shows where prefilled answers come from. */
     public FormView telling(Map<String, Known> told) {
         return new FormView(id, title, nodes, summary, told, grids);
     }
@@ -57,13 +57,13 @@ public record FormView(
         return grids.get(list.name());
     }
 
-    /** The form that the answer of a field comes from, as long as nobody changed it; else empty. */
+    /** Returns the title of the form from which a field was prefilled; empty if there is none or the user changed the value. */
     public String source(ViewNode node) {
         Known told = known.get(node.field().path());
         return told != null && node.says(told.answer()) ? told.source() : "";
     }
 
-    /** Documents of another form that can be chosen for a field, without those that are attached there. */
+    /** Returns the documents from another form that can be chosen for a field, except those already attached. */
     public List<FormDocument> given(ViewNode node) {
         Known told = known.get(node.field().path());
         return told == null
@@ -77,7 +77,7 @@ public record FormView(
         return !summary.isEmpty();
     }
 
-    /** Whether some field comes and goes with answers to others. */
+    /** Whether any field's visibility depends on other answers. */
     public boolean conditional() {
         return nodes.stream().anyMatch(FormView::conditional);
     }
@@ -89,8 +89,8 @@ public record FormView(
     }
 
     /**
-     * The parts of a form that is filled in part by part, in order; none of any other form. These are the groups that say so, or
-     * all groups of a long form that consists of nothing else.
+     * Returns the steps of a multi-step form in order; empty for other forms. The steps are the groups marked as such, or
+     * all groups of a long form that has only groups.
      */
     public List<ViewNode> steps() {
         boolean said = nodes.stream().anyMatch(ViewNode::step);
@@ -101,16 +101,16 @@ public record FormView(
         return said || tooLong ? groups : List.of();
     }
 
-    /** What is said before the first part. */
+    /** Returns the introductory texts before the first step. */
     public List<ViewNode> lead() {
         return nodes.stream().filter(it -> it.field().type() == FieldType.TEXT).toList();
     }
 
     /**
-     * Number of the step that is open, from one: the first with something to mend, else the one that was open before, else
-     * the first that still asks for something.
+     * Returns the number of the step to open, from 1: the first with an error, else the one that was open before, else the
+     * first that is incomplete.
      *
-     * @param before id of a step, or anything that a page may send for it
+     * @param before a step's id, or any other value that the page sent
      */
     public int at(@Nullable String before) {
         List<ViewNode> steps = steps();
@@ -130,13 +130,13 @@ public record FormView(
         return fields.stream().anyMatch(field -> field.type() == FieldType.FILES || takesFiles(field.children()));
     }
 
-    /** As the longer one, where no field takes files. */
+    /** An overload for forms without file fields. */
     public static FormView of(
             FormSchema schema, ObjectNode data, List<FieldError> errors, MessageSource messages, Locale locale) {
         return of(schema, data, errors, FormDocuments.NONE, messages, locale);
     }
 
-    /** @param data what is shown: initial data, a draft or what was sent ({@link FormData#overlay}) */
+    /** @param data the values to show: initial data, a draft or the submitted data ({@link FormData#overlay}) */
     public static FormView of(
             FormSchema schema,
             ObjectNode data,

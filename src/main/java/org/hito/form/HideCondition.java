@@ -16,8 +16,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A FEEL expression that hides a field when it is true. It compares earlier fields of the same level with constants; loops,
- * own functions, clocks and paths into other values are refused, so that its cost is known and a client can evaluate it.
+ * A FEEL expression that hides a field when it is true. It may only compare earlier fields of the same level with constants.
+ * Loops, custom functions, clocks and paths into other values are rejected, so that its cost is bounded and a client can
+ * evaluate it.
  */
 public final class HideCondition {
     private static final int LONGEST = 1000;
@@ -63,7 +64,7 @@ public final class HideCondition {
     private final String text;
     private final ParsedExpression expression;
     private final Set<String> reads;
-    /** Rows and requests repeat the same few answers, and FEEL takes its time. */
+    /** Caches the results, because FEEL is slow and rows and requests repeat the same few answers. */
     private final Map<Map<String, @Nullable Object>, Boolean> decided = new ConcurrentHashMap<>();
 
     private HideCondition(String text, ParsedExpression expression, Set<String> reads) {
@@ -72,7 +73,7 @@ public final class HideCondition {
         this.reads = Set.copyOf(reads);
     }
 
-    /** @throws IllegalArgumentException with the reason, if the text is no such condition */
+    /** @throws IllegalArgumentException with the reason, if the text is not a valid condition */
     static HideCondition parse(String text) {
         HideCondition known = PARSED.get(text);
         if (known == null) {
@@ -124,7 +125,7 @@ public final class HideCondition {
         }
     }
 
-    /** Keys of the fields on the same level that decide. */
+    /** Returns the keys of the fields on the same level that the condition reads. */
     public Set<String> reads() {
         return reads;
     }
@@ -134,7 +135,7 @@ public final class HideCondition {
         return text;
     }
 
-    /** True only if the expression is true; an answer that is not there yet hides nothing by itself. */
+    /** Returns true only if the expression evaluates to true. A missing answer alone hides nothing. */
     boolean hides(ObjectNode level) {
         Map<String, @Nullable Object> context = new HashMap<>();
         for (String key : reads) {

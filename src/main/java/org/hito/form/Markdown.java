@@ -6,7 +6,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The small Markdown of text blocks: paragraphs, {@code **bold**}, italics, code, links, headings, which are bold paragraphs, and lists; parsed to parts that a template escapes. */
+/**
+ * Parses the Markdown subset of text blocks into parts that a template escapes: paragraphs, {@code **bold**}, italics, code,
+ * links, lists and headings (shown as bold paragraphs).
+ */
 public final class Markdown {
     private static final Pattern OUTSIDE =
             Pattern.compile("(?m)]\\((?!https?://|mailto:)|!\\[[^\\]]*]\\(|<[A-Za-z/!]|^```|^> |^\\|");
@@ -19,7 +22,7 @@ public final class Markdown {
 
     private Markdown() {}
 
-    /** Text of one look. */
+    /** A run of text with one style. */
     public record Span(String text, boolean bold, Style style, String url) {
 
         public enum Style {
@@ -34,9 +37,9 @@ public final class Markdown {
         }
     }
 
-    /** A paragraph (one line) or a list (a line each). */
+    /** A paragraph (one line) or a list (one line per item). */
     public record Block(Kind kind, List<List<Span>> lines) {
-        /** How a block is set. */
+        /** How a block is displayed. */
         public enum Kind {
             PARAGRAPH,
             BULLETS,

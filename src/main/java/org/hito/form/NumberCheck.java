@@ -8,7 +8,7 @@ import org.hito.form.ValueCheck.Result;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
-/** Checks a number; exact, and never wider than a column for money. */
+/** Validates a number answer. The value is exact and never has more digits than a database column for money. */
 final class NumberCheck {
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
     private static final int WHOLE_DIGITS = 15;
@@ -24,7 +24,7 @@ final class NumberCheck {
         BigDecimal number = sent.decimalValue().stripTrailingZeros();
         long digits = (long) number.precision() - number.scale();
         if (digits > WHOLE_DIGITS) {
-            // nobody reads a longer one, and a program can name one that fills a disk
+            // shorten the number for the message: a client could send one that would fill a disk if written out
             Object shortened =
                     digits > READABLE_DIGITS ? number.round(new MathContext(3)).toString() : number;
             BigDecimal limit = BigDecimal.TEN.pow(WHOLE_DIGITS).subtract(BigDecimal.ONE);
@@ -52,7 +52,7 @@ final class NumberCheck {
         return asked.accepted(value);
     }
 
-    /** The multiples on both sides of it. */
+    /** Returns the nearest valid multiples below and above the number. */
     private static String near(BigDecimal number, BigDecimal step) {
         BigDecimal below = number.divide(step, 0, RoundingMode.FLOOR).multiply(step);
         return below.toPlainString() + " · " + below.add(step).toPlainString();
@@ -68,7 +68,7 @@ final class NumberCheck {
         return asked.refused("type", field.validation().decimalDigits(), null, null, words);
     }
 
-    /** The same node that reading the number again would give. */
+    /** Returns the same node type that parsing the number again would produce. */
     private static JsonNode wholeNumber(long number) {
         return number == (int) number ? NODES.numberNode((int) number) : NODES.numberNode(number);
     }

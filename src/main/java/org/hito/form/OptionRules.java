@@ -5,7 +5,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import tools.jackson.databind.JsonNode;
 
-/** What the options of a choice must satisfy. */
+/** Validates the options in the definition of a choice field. */
 final class OptionRules {
     private static final int LONGEST_VALUE = 100;
 

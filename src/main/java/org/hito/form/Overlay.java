@@ -7,7 +7,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Puts read-only values of the initial data back among answers. */
+/** Merges the read-only values of a form's initial data back into the submitted answers. */
 final class Overlay {
     private Overlay() {}
 

@@ -14,7 +14,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Walks a schema and picks the parameters of each field. */
+/** Walks a form schema and reads each field's HTTP parameters into JSON. */
 final class ParameterReader {
     private static final Pattern ROW = Pattern.compile("\\[(\\d{1,5})]");
 
@@ -76,7 +76,7 @@ final class ParameterReader {
         }
     }
 
-    /** Whoever typed the code instead of choosing has not been given its name by the page. */
+    /** Fills in an activity's name if the user typed its code instead of selecting it. */
     private static void nameActivity(FormField field, ObjectNode data) {
         String beside = field.properties().getOrDefault("names", "");
         if (!beside.isEmpty() && data.path(beside).asString("").isBlank()) {
@@ -120,7 +120,7 @@ final class ParameterReader {
         return field.money() ? currency(field, at) : field.properties().getOrDefault(FormField.UNIT, "");
     }
 
-    /** As the form says it, or as it was chosen beside the amount. */
+    /** Returns the currency that the form fixes, or the one selected beside the amount. */
     private String currency(FormField field, String at) {
         return field.currency()
                 .orElseGet(() -> values(at + field.properties().getOrDefault(FormField.CURRENCY, "")).stream()

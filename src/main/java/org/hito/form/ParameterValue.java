@@ -16,7 +16,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
-/** The parameters of one field as JSON; null where the page showed it and nothing was entered. */
+/** Converts the HTTP parameters of one field to JSON; null if the field was shown and left empty. */
 final class ParameterValue {
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
     private static final Pattern ONE_GROUP = Pattern.compile("\\D*+[1-9]\\d{0,2}([.,])\\d{3}\\D*+");
@@ -39,7 +39,7 @@ final class ParameterValue {
                 });
     }
 
-    /** Where there is room for one, a file that is uploaded takes the place of the one before. */
+    /** In a single-file field, a new upload replaces the previous file. */
     private static List<String> newest(List<String> entered) {
         return entered.isEmpty() ? entered : entered.subList(entered.size() - 1, entered.size());
     }

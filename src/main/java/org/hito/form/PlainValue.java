@@ -7,7 +7,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** JSON as the plain Java values that FEEL understands. */
+/** Converts JSON to the plain Java values that FEEL accepts. */
 final class PlainValue {
     private PlainValue() {}
 

@@ -12,9 +12,9 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.BooleanNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
-/** A field that is answered, and the ways in which an answer to it can turn out. */
+/** A field being validated, with factory methods for the possible results. */
 record Question(FormField field, boolean complete) {
-    /** A draft remembers that a field with a default was emptied; a tick that is not there means no. */
+    /** Handles a missing answer. A draft remembers that a field with a default was cleared. A missing checkbox means false. */
     Result missing(@Nullable JsonNode sent) {
         if (complete && field.required()) {
             return refused("required", null, null, null);

@@ -1,7 +1,7 @@
 package org.hito.form;
 
-/** How many rows a list starts with, and whether people may add and remove rows. */
+/** How many rows a list starts with, and whether users may add and remove rows. */
 public record RowRule(int defaultRows, boolean addRemove) {
-    /** More rows than this are refused in every list. */
+    /** The maximum number of rows in any list. */
     public static final int MAX_ROWS = 200;
 }

@@ -8,14 +8,14 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Changes to a verified schema's own JSON. */
+/** Helpers that modify the JSON of a validated form schema. */
 final class SchemaEdits {
     static final int TEXTFIELD_LENGTH = 300;
     static final int TEXTAREA_LENGTH = 5000;
 
     private SchemaEdits() {}
 
-    /** States what a schema leaves to be guessed: longest lengths, rows, so that clients know what will be refused. */
+    /** Writes the default maximum lengths and row counts into the schema, so that clients know what will be rejected. */
     static void complete(JsonNode form) {
         for (JsonNode node : form.path("components")) {
             ObjectNode component = (ObjectNode) node;
@@ -117,7 +117,7 @@ final class SchemaEdits {
         return FieldType.named(component.path("type").asString("")).orElseThrow();
     }
 
-    /** The name of its value: {@code path} of groups and lists, {@code key} of fields, empty if it has none. */
+    /** Returns the name of a component's value: the {@code path} of a group or list, the {@code key} of a field, or empty. */
     static String key(JsonNode component) {
         return component.path(type(component).isContainer() ? "path" : "key").asString("");
     }

@@ -1,6 +1,9 @@
 package org.hito.form;
 
-/** Why a schema cannot be used: the file, the field (empty for the whole form) and the reason, for whoever drew it. */
+/**
+ * A reason why a form schema cannot be used, for the form's author: the file, the field (empty for the whole form) and the
+ * cause.
+ */
 public record SchemaProblem(String file, String field, SchemaReason cause) {
 
     public String reason() {

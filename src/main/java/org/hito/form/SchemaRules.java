@@ -12,7 +12,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Walks a form and notes all that lies outside the subset: the form itself, names and nesting. */
+/** Validates a form schema and collects everything outside the supported subset: the form's attributes, names and nesting. */
 final class SchemaRules {
     private static final JsonMapper JSON = JsonMapper.builder()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
@@ -27,7 +27,7 @@ final class SchemaRules {
 
     private final String file;
     private final List<SchemaProblem> problems = new ArrayList<>();
-    /** Says in which group or list the component stands that is looked at. */
+    /** Describes the group or list that contains the current component. */
     private String around = "";
 
     private SchemaRules(String file) {
@@ -75,7 +75,7 @@ final class SchemaRules {
         }
     }
 
-    /** A form is filled in step by step as a whole or not at all, and no answer takes a step away. */
+    /** Either all top-level components are steps or none is, and a step cannot be conditional. */
     private void steps(JsonNode components) {
         components.forEach(component -> {
             String name = SchemaEdits.name(component);
@@ -93,10 +93,10 @@ final class SchemaRules {
     }
 
     /**
-     * The names of one object of the data; groups without a path share those of the level they stand on.
+     * The keys of one object in the data. Groups without a path share those of their level.
      *
-     * @param place where its components stand in the file
-     * @param around the group or list that holds them, in words
+     * @param place the position of its components in the file
+     * @param around a description of the enclosing group or list
      */
     private record Level(
             String prefix, Set<String> names, boolean inList, boolean fixedRows, String place, String around) {}
@@ -120,7 +120,7 @@ final class SchemaRules {
         }
     }
 
-    /** As whoever drew it finds it: by key, id or label, or else by its place in the file. */
+    /** Names a component so that the form's author can find it: by key, id or label, or else by its position in the file. */
     private static String called(JsonNode component, String place, Level level) {
         return Stream.of("key", "path", "id")
                 .map(it -> component.path(it).asString(""))
@@ -180,7 +180,7 @@ final class SchemaRules {
         }
     }
 
-    /** Nobody must look for what has to be answered. */
+    /** A collapsed section must not contain required fields, which users would have to search for. */
     private void folded(FieldType type, JsonNode component, String path) {
         if (!type.isContainer()
                 || !"true"

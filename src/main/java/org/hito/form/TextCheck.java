@@ -15,7 +15,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.StringNode;
 
-/** Checks a text; what is far too long is refused before anything is done with it. */
+/** Validates a text answer. Text that is far too long is rejected before any processing. */
 final class TextCheck {
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
     private static final int TOLD = 5;
@@ -68,7 +68,7 @@ final class TextCheck {
                         "pattern", null, null, value, Map.of("kind", "checkDigit", "example", mistyped.toString()));
     }
 
-    /** Whoever names an organisation by a tax id with a wrong digit would make another one that is called like a number. */
+    /** Detects a tax id with a wrong check digit, which would otherwise create an organisation named like a number. */
     private static @Nullable TaxId mistyped(FormField field, String text) {
         return NAMING.contains(field.properties().getOrDefault(TypedText.PROPERTY, ""))
                 ? TaxId.read(text)
@@ -78,7 +78,7 @@ final class TextCheck {
                 : null;
     }
 
-    /** An hour is read as people say it whichever way it comes. */
+    /** Normalises a time of day, whether it comes from a page or from the REST API. */
     private static String read(FormField field, String raw) {
         return held(field) == TypedText.HOUR ? TypedText.HOUR.read(raw) : raw;
     }
@@ -92,7 +92,7 @@ final class TextCheck {
                 .orElse(null);
     }
 
-    /** Whoever typed words is told the classes that have them. */
+    /** If the user typed words instead of a code, suggests the matching activity classes. */
     private static Map<String, Object> ofActivity(String text) {
         List<ActivityClass> found = ActivityClasses.found(text, TOLD);
         return found.isEmpty()

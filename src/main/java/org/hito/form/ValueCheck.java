@@ -4,16 +4,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** Checks one answer of a field that holds no others. */
+/** Validates the answer to a single field that is not a group or list. */
 final class ValueCheck {
     private ValueCheck() {}
 
-    /** Why a value was refused. */
+    /** Why a value was rejected. */
     record Refusal(String code, Map<String, Object> args) {}
 
     /**
-     * @param value the answer in its proper type; null if there is none or it was refused
-     * @param seen what conditions of later fields look at
+     * @param value the typed answer; null if it is missing or was rejected
+     * @param seen the value that the hide conditions of later fields see
      */
     record Result(@Nullable JsonNode value, @Nullable JsonNode seen, @Nullable Refusal error) {}
 

@@ -7,7 +7,7 @@ import java.util.Set;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Lays data over a schema. */
+/** Builds the {@link ViewNode} tree of a form from its schema and data. */
 final class ViewBuilder {
     private final FormReader reader;
     private final ErrorIndex errors;
@@ -38,7 +38,7 @@ final class ViewBuilder {
         }
     }
 
-    /** The data as the page opens: what is there, and defaults where nothing is. */
+    /** Returns the data with defaults filled in for missing values. */
     private static ObjectNode offered(List<FormField> fields, JsonNode data) {
         ObjectNode offered = Visibility.orEmpty(data).deepCopy();
         offer(fields, offered);
@@ -111,7 +111,7 @@ final class ViewBuilder {
         return field.hasKey() ? object(field.children(), value, name + ".") : level(field.children(), level, hidden);
     }
 
-    /** The rows that are there; where there are none yet, as many blank ones as the schema asks for. */
+    /** Returns the existing rows or, if there are none yet, the schema's default number of blank rows. */
     private List<ViewNode.ViewRow> rows(FormField list, JsonNode value, String name) {
         boolean untouched = !value.isArray();
         int blank = list.required() ? 1 : 0;

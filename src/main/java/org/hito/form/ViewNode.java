@@ -14,14 +14,14 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * One component as the page shows it.
+ * One form component, prepared for rendering.
  *
- * @param id of the HTML element that an error links to
- * @param name of the parameter, also the path that errors use
- * @param value what is in the field, or in words if it is read-only
- * @param error how to mend it; empty if nothing is wrong
- * @param dependsOn names of the parameters that decide whether it is shown
- * @param decides whether others depend on it
+ * @param id the id of the HTML element that an error links to
+ * @param name the parameter's name, which is also the path that errors use
+ * @param value the input's value, or display text if it is read-only
+ * @param error the error message; empty if there is none
+ * @param dependsOn the names of the parameters that decide whether it is shown
+ * @param decides whether other fields depend on it
  */
 public record ViewNode(
         FormField field,
@@ -41,7 +41,7 @@ public record ViewNode(
     /** An option and whether it is chosen. */
     public record ViewOption(String id, String value, String label, boolean chosen) {}
 
-    /** A row of a list; numbers for people start at one. */
+    /** A row of a list. The number shown to users starts at one. */
     public record ViewRow(int index, String id, String name, String error, List<ViewNode> children) {
         /** In a grid, the fields that have a column. */
         public List<ViewNode> cells() {
@@ -53,7 +53,7 @@ public record ViewNode(
         }
     }
 
-    /** Which fragment of the template shows it. */
+    /** Returns the name of the template fragment that renders it. */
     public String kind() {
         return field.readonly() && !field.type().isContainer() ? "readonly" : Findings.kind(field);
     }
@@ -82,7 +82,7 @@ public record ViewNode(
         return field.required();
     }
 
-    /** Marked in words where an answer may be left out; a tick always may. */
+    /** Whether it is labelled as optional. A checkbox never is, because it can always be left empty. */
     public boolean optional() {
         boolean asked = field.type() != FieldType.CHECKBOX && (field.type() != FieldType.LIST || canRemove());
         return asked
@@ -112,28 +112,28 @@ public record ViewNode(
         return field.properties().containsKey(SchemaRules.STEP);
     }
 
-    /** Whether it can be a part of a form: a group with a name, whatever the answers are. */
+    /** Whether it can be a step of a form: a labelled group that is not conditional. */
     boolean part() {
         return field.type() == FieldType.GROUP && !label().isBlank() && !conditional();
     }
 
-    /** Whether it can be left out as a whole and is opened only by those who need it. */
+    /** Whether it is optional as a whole and collapsed by default. */
     public boolean folded() {
         return field.folded();
     }
 
-    /** Whether what is folded away has to be seen: something is in it, or wrong with it. */
+    /** Whether a collapsed section must be shown open, because it has content or errors. */
     public boolean unfolded() {
         return anyFailed() || filled() || grown();
     }
 
-    /** Whether somebody added a row, though nothing is in it yet. */
+    /** Whether the user added a row, even an empty one. */
     private boolean grown() {
         return rows.size() > Math.max(1, field.rowRule().defaultRows())
                 || children.stream().anyMatch(ViewNode::grown);
     }
 
-    /** Whether somebody answered it, or something inside; what the page offers by itself is no answer. */
+    /** Whether it or any nested field has an answer. Default values do not count. */
     private boolean filled() {
         String offered = field.defaultValue().map(it -> it.asString("")).orElse("");
         boolean ticked = field.type() != FieldType.CHECKBOX || value.equals("true");
@@ -148,12 +148,12 @@ public record ViewNode(
         return row.children().stream().anyMatch(ViewNode::filled);
     }
 
-    /** What it asks for, in the words of its fields. */
+    /** Returns the labels of its inputs. */
     public List<String> asks() {
         return field.asks();
     }
 
-    /** Whether it shows just this answer. */
+    /** Whether it shows exactly this answer. */
     boolean says(JsonNode answer) {
         return switch (field.type()) {
             case GROUP ->
@@ -187,7 +187,7 @@ public record ViewNode(
         };
     }
 
-    /** Whether it, or something inside, is wrong. */
+    /** Whether it or any nested field has an error. */
     public boolean anyFailed() {
         return failed()
                 || children.stream().anyMatch(ViewNode::anyFailed)
@@ -196,14 +196,14 @@ public record ViewNode(
                                 || row.children().stream().anyMatch(ViewNode::anyFailed));
     }
 
-    /** Whether it asks for an answer that is not there, or something inside does. */
+    /** Whether it or any nested field lacks a required answer. */
     public boolean open() {
         boolean blank =
                 value.isEmpty() && documents.isEmpty() && options.stream().noneMatch(ViewOption::chosen);
         return !hidden && (wanted() && blank || inside(ViewNode::open));
     }
 
-    /** Whether it has to be answered, or something inside. */
+    /** Whether it or any nested field is required. */
     public boolean mustBeAnswered() {
         return !hidden && (wanted() || inside(ViewNode::mustBeAnswered));
     }
@@ -212,7 +212,7 @@ public record ViewNode(
         return required() && !field.readonly() && !field.type().isContainer();
     }
 
-    /** Rows that nobody has begun ask for nothing. */
+    /** Tests the nested fields, skipping optional rows that are still blank. */
     private boolean inside(Predicate<ViewNode> wanted) {
         return children.stream().anyMatch(wanted)
                 || rows.stream()
@@ -220,12 +220,12 @@ public record ViewNode(
                         .anyMatch(row -> row.children().stream().anyMatch(wanted));
     }
 
-    /** What one row is called, in the singular; empty if the form does not say. */
+    /** Returns the singular label of a row; empty if the form has none. */
     public String rowName() {
         return field.properties().getOrDefault("row", "");
     }
 
-    /** Whether a date picker can show it: nothing or a date, but not what somebody mistyped. */
+    /** Whether a date picker can show the value: it is empty or a valid date. */
     public boolean pickable() {
         return value.isEmpty() || DateCheck.isDate(value);
     }
@@ -252,17 +252,17 @@ public record ViewNode(
         return field.typedDecimals();
     }
 
-    /** What a number must be at least, or null. */
+    /** Returns a number's minimum, or null. */
     public @Nullable BigDecimal least() {
         return field.validation().min();
     }
 
-    /** What its line of text holds, for scripts that help to type it; empty for plain text. */
+    /** Returns the kind of text that the field holds, for input helper scripts; empty for plain text. */
     public String holds() {
         return field.properties().getOrDefault(TypedText.PROPERTY, "");
     }
 
-    /** The parameter beside it that takes the name of what was chosen here; empty for none. */
+    /** Returns the sibling parameter that receives the name of the selected value; empty if there is none. */
     public String names() {
         String key = field.properties().getOrDefault("names", "");
         return key.isEmpty() ? "" : name.substring(0, name.lastIndexOf('.') + 1) + key;
@@ -279,7 +279,7 @@ public record ViewNode(
                 .orElse("");
     }
 
-    /** The currency or unit that stands beside a number; empty where it is chosen, or there is none. */
+    /** Returns the currency or unit shown beside a number; empty if the user selects it or there is none. */
     public String unit() {
         return field.currency().orElse(field.properties().getOrDefault(FormField.UNIT, ""));
     }

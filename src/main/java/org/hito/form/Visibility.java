@@ -7,7 +7,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What conditions see on one level, field after field, in the order in which they are drawn. */
+/** Evaluates the hide conditions of one nesting level, field by field in form order. */
 final class Visibility {
     private final Answers answers = new Answers();
     private final ObjectNode data;
@@ -18,7 +18,7 @@ final class Visibility {
         this.initial = orEmpty(initial);
     }
 
-    /** Whether this field is hidden; asked for every field of the level, in order. */
+    /** Whether this field is hidden. Must be called for every field of the level, in order. */
     boolean hides(FormField field, boolean inHidden) {
         boolean hidden = inHidden || answers.hide(field);
         if (hidden || !field.hasKey()) {
@@ -39,7 +39,7 @@ final class Visibility {
         return false;
     }
 
-    /** Takes out of the data what the schema hides at this moment, in rows and groups too. */
+    /** Removes the values of currently hidden fields from the data, also in rows and groups. */
     static void dropHidden(List<FormField> fields, ObjectNode data, ObjectNode initial) {
         new Visibility(data, initial).drop(fields, false);
     }

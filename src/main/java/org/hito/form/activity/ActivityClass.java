@@ -1,16 +1,16 @@
 package org.hito.form.activity;
 
 /**
- * A class of economic activity.
+ * A CIIU class of economic activity.
  *
  * @param code four digits
- * @param name as the list says it
+ * @param name the official name
  */
 public record ActivityClass(String code, String name) {
 
     private static final int SHORT = 100;
 
-    /** The name as far as people say it: without exceptions and what comes second. */
+    /** Returns the name without its exceptions and secondary clauses. */
     public String shortName() {
         String first = name.replaceFirst("(;|,? \\(|,? excepto ).*", "");
         return first.length() > SHORT ? first.substring(0, first.lastIndexOf(' ', SHORT)) : first;

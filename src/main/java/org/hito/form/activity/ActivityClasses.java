@@ -15,17 +15,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.platform.PlainName;
 
-/** Finds classes of economic activity, so that nobody has to know a code by heart. */
+/** Searches the CIIU classes of economic activity by name, so that users need not know the codes. */
 public final class ActivityClasses {
 
     private static final int CODE = 4;
     private static final Set<String> SMALL =
             Set.of("de", "del", "la", "las", "el", "los", "y", "e", "o", "en", "para", "con", "por", "a");
 
-    /** @param everyday words that are not in its name */
+    /** @param everyday colloquial search terms that are not in its name */
     private record Entry(ActivityClass activity, String name, List<String> words, List<String> everyday) {
 
-        /** How near it is to what was typed, zero the nearest; nothing where a word is missing. */
+        /** Returns the distance from the typed text, zero being the best match; empty if a word is missing. */
         Optional<Integer> distance(String typed, List<String> asked) {
             if (name.equals(typed)) {
                 return Optional.of(0);
@@ -47,7 +47,10 @@ public final class ActivityClasses {
 
     private ActivityClasses() {}
 
-    /** Those that have every word, in singular or plural, or whose code begins like this; the nearest and plainest first. */
+    /**
+     * Finds the classes that contain every word, in singular or plural, or whose code starts with the text. The best and
+     * shortest matches come first.
+     */
     public static List<ActivityClass> found(String typed, int most) {
         String plain = PlainName.of(typed);
         List<String> asked = words(plain).map(ActivityClasses::singular).toList();
@@ -82,7 +85,7 @@ public final class ActivityClasses {
                 .findFirst();
     }
 
-    /** The one that somebody means who writes its name, its code with the name, or words that no other has. */
+    /** Resolves input to one class: by its name, by its code and name, or by words that match no other class. */
     public static Optional<ActivityClass> meant(String typed) {
         List<ActivityClass> found = found(typed, 2);
         boolean one = found.size() == 1

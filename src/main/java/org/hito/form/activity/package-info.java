@@ -1,4 +1,4 @@
-/** Economic activities: the Colombian list of classes (CIIU Rev. 4 A.C., DANE), found by the words that people use. */
+/** The Colombian classification of economic activities (CIIU Rev. 4 A.C., DANE), searchable by everyday words. */
 @NamedInterface("activity")
 @NullMarked
 package org.hito.form.activity;

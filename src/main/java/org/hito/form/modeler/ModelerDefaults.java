@@ -6,13 +6,13 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Spells out what Modeler leaves to its own forms, so that pages, checks and programs read the same rule. */
+/** Makes Camunda Modeler's implicit validation rules explicit, so that pages, validation and API clients use the same rule. */
 public final class ModelerDefaults {
 
-    /** @param holds name of the kind of text that pages read to one spelling */
+    /** @param holds the name of the kind of text, which pages normalise */
     public record Spelled(String pattern, String example, String holds) {}
 
-    /** An address as browsers take it; a number with the code of its country, spaced as people space it. */
+    /** An email address as browsers accept it, and a phone number with its country code and optional spacing. */
     private static final Map<String, Spelled> BY_TYPE = Map.of(
             "email",
                     new Spelled(
@@ -27,7 +27,7 @@ public final class ModelerDefaults {
         return Optional.ofNullable(BY_TYPE.get(validationType));
     }
 
-    /** A text field whose kind of text is chosen from Modeler's list gets the pattern and the example that stand for it. */
+    /** Adds the pattern and an example to a text field that uses one of Modeler's predefined validation types. */
     public static void spellOut(ObjectNode field) {
         pattern(field.path("validate").path("validationType").asString("")).ifPresent(it -> {
             field.withObjectProperty("validate").put("pattern", it.pattern());
@@ -40,7 +40,7 @@ public final class ModelerDefaults {
         });
     }
 
-    /** Modeler writes the step of a number as a number or as a text. */
+    /** Modeler writes a number's increment either as a number or as a string. */
     public static boolean isStep(JsonNode increment) {
         try {
             return new BigDecimal(increment.asString("")).signum() > 0;

@@ -1,4 +1,4 @@
-/** What Camunda Modeler writes for short and its own forms take as said. */
+/** The implicit defaults in forms saved by Camunda Modeler. */
 @NullMarked
 package org.hito.form.modeler;
 

@@ -7,9 +7,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads an amount of money as people write it: {@code $ 1.500.000}, {@code COP 1.500.000}, {@code 500 mil}, {@code 1,5 millones}, and {@code 1,5 M},
- * as pages write it where there is little room. A mark of another
- * currency than the field's makes it no amount, since it would be stored as something else.
+ * Parses an amount of money as people write it: {@code $ 1.500.000}, {@code COP 1.500.000}, {@code 500 mil}, {@code 1,5
+ * millones}, and the short form of Hito's pages, {@code 1,5 M}. Rejects an amount marked with a currency other than the
+ * field's, because it would be stored in the wrong currency.
  */
 public final class TypedAmount {
     private static final int CENTS = 2;
@@ -26,7 +26,7 @@ public final class TypedAmount {
 
     private TypedAmount() {}
 
-    /** @param currency its code, empty where nobody has said it */
+    /** @param currency the currency code; empty if it is unknown */
     public static Optional<BigDecimal> read(String typed, int decimals, String currency) {
         if (typed.length() > MAX_LENGTH) {
             return Optional.empty();

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads hours as people type them: "9:15 pm", "21.15", "9 p. m.", "12 m". */
+/** Parses a time of day as people type it: "9:15 pm", "21.15", "9 p. m.", "12 m". */
 final class TypedHour {
 
     private static final Pattern HOUR =
@@ -13,7 +13,7 @@ final class TypedHour {
 
     private TypedHour() {}
 
-    /** In 24 hours with two digits each; empty where it is no hour. */
+    /** Returns the time in 24-hour format with two digits each; empty if it is not a time. */
     static Optional<String> read(String typed) {
         String text = typed.replaceAll("\\s", "").replaceAll("(?i)([apm])\\.", "$1");
         Matcher said = HOUR.matcher(text);

@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Reads a number as people write it: 1.234.567,5 as well as 1,234,567.5 and 1'234.567; what can mean two numbers is none. */
+/** Parses a number as people write it: 1.234.567,5 as well as 1,234,567.5 and 1'234.567. Ambiguous input is rejected. */
 public final class TypedNumber {
     private static final Pattern WRITTEN = Pattern.compile("-?[0-9]{1,30}(?:[.,'][0-9]{1,30}){0,12}");
     private static final Pattern GROUPED =
@@ -16,7 +16,10 @@ public final class TypedNumber {
 
     private TypedNumber() {}
 
-    /** @param decimals that the field takes; three digits behind one separator are thousands unless it takes so many */
+    /**
+     * @param decimals the decimals that the field allows; three digits after a single separator mean thousands, unless it
+     *     allows that many
+     */
     public static Optional<BigDecimal> read(String typed, int decimals) {
         String text = bare(typed);
         return WRITTEN.matcher(text).matches() ? parse(text, decimalSign(text, decimals)) : Optional.empty();
@@ -38,13 +41,13 @@ public final class TypedNumber {
                 : Optional.empty();
     }
 
-    /** The same number without zeros behind its decimal sign, and never as a power of ten. */
+    /** Returns the number without trailing decimal zeros and without an exponent. */
     public static BigDecimal plain(BigDecimal number) {
         BigDecimal bare = number.stripTrailingZeros();
         return bare.scale() < 0 ? bare.setScale(0) : bare;
     }
 
-    /** Without space and what nobody sees, minus and apostrophe in one spelling. */
+    /** Removes spaces and invisible characters, and normalises minus signs and apostrophes. */
     static String bare(String typed) {
         return APOSTROPHE
                 .matcher(INVISIBLE.matcher(typed).replaceAll(""))

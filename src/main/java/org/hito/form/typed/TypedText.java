@@ -9,8 +9,8 @@ import org.hito.form.activity.ActivityClasses;
 import org.hito.platform.TaxId;
 
 /**
- * What a line of text holds, where people write the same thing in many ways ({@code properties.holds}). What is typed on a page is
- * read to one spelling; what cannot be read stays as it was typed, for the pattern of the field to refuse.
+ * The kinds of text that people write in many ways, such as tax ids and phone numbers ({@code properties.holds}). Input from
+ * a page is normalised to one spelling. Input that cannot be parsed stays as typed, so that the field's pattern rejects it.
  */
 public enum TypedText {
     TAX_ID {
@@ -19,7 +19,7 @@ public enum TypedText {
             return TaxId.read(typed).map(TaxId.Typed::written).orElse(typed);
         }
     },
-    /** The same of a firm in the register, which the page finds by part of its name too. */
+    /** The tax id of a registered firm, which the page can also find by part of its name. */
     FIRM_TAX_ID {
         @Override
         public String read(String typed) {
@@ -47,14 +47,14 @@ public enum TypedText {
                     .replaceFirst("(?<![.,;])[.,;]++$", "");
         }
     },
-    /** An hour of the day as people say it, kept in 24 hours. */
+    /** A time of day, stored in 24-hour format. */
     HOUR {
         @Override
         public String read(String typed) {
             return TypedHour.read(seen(typed)).orElse(typed);
         }
     },
-    /** A class of economic activity; whoever types what it is called gets its code. */
+    /** A class of economic activity. A typed name is converted to its code. */
     ACTIVITY {
         @Override
         public String read(String typed) {
@@ -63,7 +63,7 @@ public enum TypedText {
                 return typed;
             }
             if (CODE.matcher(text).matches()) {
-                // a code that is none is refused by the pattern of the field, as words are
+                // an unknown code is changed so that the field's pattern rejects it, like unmatched words
                 return ActivityClasses.of(text).map(ActivityClass::code).orElse(LIST + " " + text);
             }
             return ActivityClasses.meant(text).map(ActivityClass::code).orElse(typed);
@@ -83,12 +83,12 @@ public enum TypedText {
 
     public abstract String read(String typed);
 
-    /** What is kept, as people read it. */
+    /** Formats a stored value for display. */
     public String shown(String kept) {
         return kept;
     }
 
-    /** What a field says that it holds. */
+    /** Returns the kind of text that a field's properties declare. */
     public static Optional<TypedText> of(Map<String, String> properties) {
         return named(properties.getOrDefault(PROPERTY, ""));
     }
@@ -103,7 +103,7 @@ public enum TypedText {
         return Optional.empty();
     }
 
-    /** Every kind of space as a plain one, and nothing that a mail program or a web page hides in between. */
+    /** Replaces every kind of space with a plain one, and removes invisible characters copied from mails or web pages. */
     private static String seen(String typed) {
         return typed.replaceAll("[\\p{Z}\\s]", " ").replaceAll("\\p{C}", "");
     }

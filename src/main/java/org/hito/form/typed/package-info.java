@@ -1,4 +1,4 @@
-/** What people type in many ways, read to one: numbers, amounts of money, tax ids, phones, mail addresses, plain text. */
+/** Parsers that normalise user input: numbers, amounts of money, tax ids, phone numbers, mail addresses and plain text. */
 @NamedInterface("typed")
 @NullMarked
 package org.hito.form.typed;
