@@ -18,7 +18,10 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Names of those who acted; whoever stood in for a director at that time is named with the director. */
+/**
+ * Resolves the names of the authors of audit entries. An acting director is named together with the director whom they
+ * replaced.
+ */
 @Component
 class ActedFor {
 
@@ -32,7 +35,7 @@ class ActedFor {
         this.messages = messages;
     }
 
-    /** Who did what one of the entries tells; null where the process did. */
+    /** Returns a lookup of each entry's author; it returns null for entries by the process. */
     Function<HistoryEntry, @Nullable Name> in(List<HistoryEntry> entries) {
         List<Direction> standIns = directions.standIns(entries.stream()
                 .flatMap(it -> new AuditStream(it.stream()).initiative().stream())

@@ -27,11 +27,11 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What a correction changed, told as the form asks it: labels instead of keys, choices and dates in words. */
+/** Formats the changes of a form correction for display: labels instead of keys, and choices and dates as text. */
 @Component
 class CorrectionReading {
 
-    /** Entries whose data hold, by the path of each field, what stood there before and after. */
+    /** The events whose data contain each field's old and new value, by field path. */
     private static final Set<String> EVENTS = Set.of("task.corrected", "initiative.registration-corrected");
 
     private static final Pattern ROW = Pattern.compile("([^.\\[]+)\\[(\\d+)]");
@@ -61,7 +61,7 @@ class CorrectionReading {
         this.json = json;
     }
 
-    /** Empty where the entry is no correction, or its reader does not see what was changed. */
+    /** Returns an empty list if the entry is not a correction, or the user may not see the changes. */
     List<Line> lines(HistoryEntry entry) {
         Map<String, @Nullable Object> data = Objects.requireNonNullElse(entry.data(), Map.of());
         if (!EVENTS.contains(entry.event()) || !(data.get("data") instanceof Map<?, ?> changes)) {
@@ -82,7 +82,7 @@ class CorrectionReading {
         return lines;
     }
 
-    /** A filled form that another entry repeats; empty where there is none. */
+    /** Formats form answers that an entry repeats from another entry; empty if there are none. */
     List<Line> filled(HistoryEntry entry) {
         Map<String, @Nullable Object> data = Objects.requireNonNullElse(entry.data(), Map.of());
         if (EVENTS.contains(entry.event())
@@ -113,7 +113,7 @@ class CorrectionReading {
         }
     }
 
-    /** As the step was filled in; the registration is no task and is read by its newest form. */
+    /** Returns the form version that was filled in. The registration is not a task, so it uses its newest form. */
     private FormSchema schema(Map<String, @Nullable Object> data) {
         String name = String.valueOf(data.get("form"));
         DeployedForm form = Optional.ofNullable(data.get("task"))
@@ -136,7 +136,7 @@ class CorrectionReading {
         return label.append(asked(schema, path)).toString();
     }
 
-    /** What a form was handed with its task is no question of it. */
+    /** Values passed to a form with its task have no label in it, so a general label is used. */
     private String asked(FormSchema schema, String path) {
         return schema.field(path)
                 .map(it -> it.label())

@@ -30,16 +30,16 @@ import org.springframework.stereotype.Component;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What tables and trail tell differently, both values in words. */
+/** Formats the differences between the database tables and the audit log for display, with both values. */
 @Component
 public class DifferenceWords {
 
     /**
-     * @param spoiled whether the entry is not as it was written either, so that it proves nothing
-     * @param said the entry in a sentence, or null where there is none or it is spoiled
-     * @param entry path of the entry, or null where there is none
-     * @param path of the page that shows the record, or null where it is gone
-     * @param of what is told
+     * @param spoiled whether the audit entry has been altered too, so that it proves nothing
+     * @param said the entry as a sentence, or null if it is missing or altered
+     * @param entry path of the entry, or null if there is none
+     * @param path of the page that shows the record, or null if the record is gone
+     * @param of the underlying difference
      */
     public record Line(
             String kind,
@@ -61,7 +61,7 @@ public class DifferenceWords {
     private static final Set<String> NO_VALUES = Set.of("", "[]", "{}");
     private static final int SHOWN = 12;
 
-    /** Sentences call people by the names of today, which are what differs here. */
+    /** Entries of this kind get no sentence: it would use the person's current name, which is the value in doubt. */
     private static final String CALLED = "person";
 
     private final TrailSentences sentences;
@@ -113,7 +113,7 @@ public class DifferenceWords {
                 .filter(it -> !empty(it))
                 .map(DifferenceWords::thing)
                 .collect(Collectors.toSet());
-        // of a file that is gone everything differs, which one line says
+        // every field of a missing file differs, so one line reports it
         Set<List<Object>> gone = differences.stream()
                 .filter(it -> isContent(it) && it.table() == null)
                 .map(DifferenceWords::thing)
@@ -167,7 +167,7 @@ public class DifferenceWords {
                 : labels.of(it.field()).words();
     }
 
-    /** What several kinds of records hold of one thing differs alike in each, whose names tell more or less of it. */
+    /** Whether the same difference is also reported with more complete ids. Several record kinds can store the same value. */
     private static boolean saysLess(Difference it, List<Difference> alike) {
         return alike.stream()
                 .map(Difference::ids)
@@ -179,7 +179,10 @@ public class DifferenceWords {
         return Arrays.asList(it.kind(), it.field(), it.trail(), it.table(), it.stream(), it.seq());
     }
 
-    /** A list without anything in it beside no list: it comes with a record that is gone or was slipped in, and tells nothing more. */
+    /**
+     * Whether it is only an empty list against no list. That comes with a deleted or inserted record, and adds no
+     * information.
+     */
     private static boolean empty(Difference it) {
         return Stream.of(text(it.trail()), text(it.table())).allMatch(value -> NO_VALUES.contains(value));
     }
@@ -192,18 +195,21 @@ public class DifferenceWords {
         return told == null ? null : told.path();
     }
 
-    /** @param said what {@link #said} answers */
+    /** @param said the result of {@link #said} */
     public static @Nullable String sentence(Difference it, Map<Place, Told> said) {
         Told told = said.get(place(it));
         return told == null || it.kind().equals(CALLED) ? null : told.sentence();
     }
 
-    /** Entries that are not as they were written. One of then may have lost a value since: what tells of that is younger. */
+    /**
+     * Returns the entries that have been altered. It checks today's data, because a value may have been erased since, which
+     * only a later entry records.
+     */
     public Set<Place> spoiled(Collection<Place> places) {
         return past.now(() -> check.flaws(places)).keySet();
     }
 
-    /** The entries of these differences. */
+    /** Loads the audit entries of these differences, with their sentences. */
     public Map<Place, Told> said(Collection<Difference> differences) {
         List<Place> places = differences.stream()
                 .filter(it -> it.seq() > 0)
@@ -221,7 +227,7 @@ public class DifferenceWords {
         return new Place(it.stream(), it.seq());
     }
 
-    /** Both sides come as text: what is a list or several values by name is read as such. */
+    /** Both values arrive as text; JSON lists and objects are parsed. */
     private @Nullable Object parsed(@Nullable String value) {
         String text = text(value);
         try {
@@ -247,7 +253,7 @@ public class DifferenceWords {
         return text.startsWith("/") ? TrailNames.inPath(text, known) : plain(kind, field, text);
     }
 
-    /** A part of a value; that of a file by its id has no name. */
+    /** Formats one part of a value. A part keyed by a file's id gets no label. */
     private String named(String kind, String part, @Nullable Object value, Map<UUID, String> known) {
         String words = words(kind, part, value, known);
         return Ids.find(part).isPresent() ? words : part(part) + ": " + (words.isEmpty() ? "–" : words);

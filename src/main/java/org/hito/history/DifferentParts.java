@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Both sides of a value without the parts that are alike: nobody should have to look for the one that is not. */
+/** The audit log's and the table's version of a value, reduced to the parts that differ. */
 record DifferentParts(@Nullable Object trail, @Nullable Object table) {
 
     static DifferentParts of(@Nullable Object trail, @Nullable Object table) {
@@ -37,7 +37,7 @@ record DifferentParts(@Nullable Object trail, @Nullable Object table) {
         return new DifferentParts(told, kept);
     }
 
-    /** Whole rows: the part that is alike tells which one it is. */
+    /** Rows stay whole, because their equal parts identify them. */
     private static DifferentParts of(List<?> trail, List<?> table) {
         List<@Nullable Object> told = new ArrayList<>();
         List<@Nullable Object> kept = new ArrayList<>();

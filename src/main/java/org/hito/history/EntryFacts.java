@@ -14,7 +14,7 @@ import org.hito.project.money.ProjectFunding;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Single facts of entries in words, for a sheet in which each fact has a column of its own. */
+/** Extracts single values from audit entries as text, one per column of a spreadsheet export. */
 @Component
 public class EntryFacts {
 
@@ -23,26 +23,26 @@ public class EntryFacts {
     private static final String CONDITIONS = "conditions";
     private static final String CURRENCY = "currency";
 
-    /** What came of a contribution or was spent of it; its amount is what was promised. */
+    /** The money received or spent of a contribution; its amount is the pledge. */
     private static final String MOVED = "moved";
 
     private static final String GROUNDS = "grounds";
 
-    /** Why something was done or refused; each kind of entry has one of them. */
+    /** The keys for the reason of an action or rejection; each kind of entry uses one of them. */
     private static final List<String> WHY = List.of(GROUNDS, "reasons", "objection", "why");
 
     private static final String PAYEE = "payee";
 
-    /** Who got money, or a seat. */
+    /** The keys for the recipient of money or of a seat. */
     private static final List<String> WHOM = List.of(PAYEE, "substitute", "holder");
 
-    /** Who got or lost another part; elsewhere a person is not the one to whom something was done. */
+    /** Events in which {@code person} is the one who gained or lost a role. In other events it is not the affected person. */
     private static final Pattern PARTS = Pattern.compile(
             "identity\\.role-.*|initiative\\.(team-|stand-in-|succeeded).*|operation\\.director-appointed");
 
     private static final String OF_PROJECT = "project.";
 
-    /** What auditors sort and count by, each a column of a sheet; whatever else was entered stands in the JSON. */
+    /** The columns by which auditors sort and count. All other data are in the JSON. */
     public static final List<String> COLUMNS = List.of(
             "project",
             "phase",
@@ -83,7 +83,7 @@ public class EntryFacts {
         return COLUMNS.stream().map(it -> labels.of(it).words()).toList();
     }
 
-    /** Of each entry what it has for each column; nothing where it has none. Numbers stay as they were entered. */
+    /** Returns each entry's value for each column, empty where it has none. Numbers are not formatted. */
     public List<List<@Nullable Object>> of(List<HistoryEntry> entries) {
         Map<UUID, String> known = names.all(ids(entries, COLUMNS));
         Map<UUID, Integer> numbers = rounds.all(List.copyOf(ids(entries, List.of(ROUND)))).stream()
@@ -111,12 +111,12 @@ public class EntryFacts {
                 .toList();
     }
 
-    /** Such as the firm of an adviser, whose institution has a column of its own. */
+    /** Whether the value is only ids without known names, such as an adviser's firm, whose institution has its own column. */
     private static boolean isWithoutName(String value, Map<UUID, String> known) {
         return TrailNames.isIds(value) && TrailNames.ids(value).noneMatch(known::containsKey);
     }
 
-    /** Its words with the day until when it is to be met. */
+    /** Formats a condition as its text and due date. */
     private static String condition(@Nullable Object condition) {
         return condition instanceof Map<?, ?> told && told.get("due") != null
                 ? "%s (%s)".formatted(told.get("text"), told.get("due"))
@@ -143,7 +143,7 @@ public class EntryFacts {
                 : data.get(called(entry, key));
     }
 
-    /** Under which key the entry has what the column tells. */
+    /** Returns the entry's key for this column. */
     private static String called(HistoryEntry entry, String column) {
         List<String> keys =
                 switch (column) {

@@ -11,14 +11,17 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** What the data of an entry are called: {@code entry.data} for everybody, {@code entry.technical} for who checks the record. */
+/**
+ * Looks up the labels of an audit entry's fields: {@code entry.data} for all users, {@code entry.technical} for those who
+ * verify the log.
+ */
 @Component
 public class EntryLabels {
 
-    /** @param technical whether it says something only to who checks the record */
+    /** @param technical whether the field matters only for verifying the log */
     public record Label(String words, boolean technical) {}
 
-    /** A part of a key, with the row that it stands in. */
+    /** One segment of a key, with its optional row index. */
     private static final Pattern PART = Pattern.compile("([^.\\[]+)(?:\\[(\\d+)])?");
 
     private final MessageSource messages;
@@ -27,12 +30,12 @@ public class EntryLabels {
         this.messages = messages;
     }
 
-    /** @param key with its parts behind dots: {@code conditions[2].due}; a part that nobody named stands as it is */
+    /** @param key a dotted path such as {@code conditions[2].due}; a segment without a label is shown as it is */
     public Label of(String key) {
         return of("", key);
     }
 
-    /** @param event may call something otherwise than the rest does, alone or with all of its kind: {@code entry.data.finding.text} */
+    /** @param event may override a label, for itself or for its whole kind: {@code entry.data.finding.text} */
     public Label of(String event, String key) {
         List<String> parts = new ArrayList<>();
         boolean technical = false;

@@ -36,16 +36,18 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What was entered, ready to be read: forms by the schema that they were filled in with, other data as pairs. */
+/**
+ * Formats the data of an audit entry for display: forms by the schema with which they were filled in, other data as label
+ * and value.
+ */
 @Component
 public class EntryReading {
 
     /**
      * One value of an entry.
      *
-     * @param label what it is called
-     * @param before null where the entry does not tell it, nothing where nothing stood there
-     * @param technical whether it says something only to who looks into the record itself
+     * @param before null if the entry does not record it; empty if there was no value
+     * @param technical whether it matters only for verifying the log
      */
     public record Line(String key, String label, @Nullable String before, String after, boolean technical) {
 
@@ -63,27 +65,27 @@ public class EntryReading {
                     : new Line(key, label, before, after);
         }
 
-        /** Whether the entry tells of a change, in which this stayed as it was. */
+        /** Whether the entry records a change in which this value stayed the same. */
         public boolean same() {
             return after.equals(before);
         }
     }
 
-    /** Fingerprints of all forms and models at once, which nobody reads; the page of a version tells when one does not fit. */
+    /** The hashes of all forms and models, which nobody reads; a version's page reports any mismatch. */
     private static final String MODELS = "models";
 
     private static final Pattern FINGERPRINT = Pattern.compile("[0-9a-f]{64}");
 
-    /** Its name stands beside it and says the same. */
+    /** A document's path, which adds nothing to its name. */
     private static final Pattern PLACE_OF_PAPER = Pattern.compile("papers\\[\\d+]\\.path");
 
     private static final String SUBMITTED = "task.submitted";
     private static final String REPEATED = "values";
 
-    /** By these an entry tells which form was filled in. */
+    /** The keys that identify the form that was filled in. */
     private static final Set<String> FORM = Set.of("task", "form");
 
-    /** What came in or was spent goes before what was promised. */
+    /** Sorts money received or spent before the pledge. */
     private static final Comparator<String> MOVEMENT_FIRST =
             Comparator.comparing((String key) -> !key.equals("moved")).thenComparing(Comparator.naturalOrder());
 
@@ -143,7 +145,7 @@ public class EntryReading {
         return FormValues.of(schema, data, this::document, messages, LocaleContextHolder.getLocale());
     }
 
-    /** The form keeps no words for choices that it was given with its task. */
+    /** Adds labels for the options that were passed with the task, which the form itself lacks. */
     private List<FormValue> chosen(List<FormValue> read) {
         return read.stream()
                 .map(it -> new FormValue(
@@ -167,7 +169,7 @@ public class EntryReading {
         return Math.max(1, document.size() / 1024) + " KB";
     }
 
-    /** Everything in the data of an entry but a form, which {@link #form} reads better; what was corrected comes first. */
+    /** Formats all data of an entry except a form, which {@link #form} handles. Corrected values come first. */
     public List<Line> lines(HistoryEntry entry) {
         return EraseValues.erasedIn(entry)
                 .flatMap(it -> history.entry(new AuditStream(entry.stream()), it))
@@ -175,7 +177,10 @@ public class EntryReading {
                 .orElseGet(() -> plain(entry));
     }
 
-    /** What stays of another entry is called as there; a form is read by its questions. */
+    /**
+     * Formats an erasure entry. The values that it repeats are labelled as in the original entry, and a form by its
+     * questions.
+     */
     private List<Line> repeating(HistoryEntry entry, HistoryEntry other) {
         Map<String, @Nullable Object> own = new HashMap<>(Objects.requireNonNullElse(entry.data(), Map.of()));
         if (!(own.remove(REPEATED) instanceof Map<?, ?> values)) {
@@ -190,7 +195,7 @@ public class EntryReading {
         }
         return Stream.concat(
                         plain(entry.with(own)).stream(),
-                        // what was erased is what this entry is about, whatever it is called
+                        // erased values are the subject of this entry, so they are not hidden as technical
                         Stream.concat(filled.stream(), plain(other.with(told)).stream())
                                 .map(Line::open))
                 .filter(it -> !FORM.contains(it.key) || values.containsKey(it.key))
@@ -217,7 +222,7 @@ public class EntryReading {
                 .toList();
     }
 
-    /** People and things by their names instead of their ids; an id without one says nothing but to who checks the record. */
+    /** Replaces ids with names. An id without a name is marked as technical. */
     private List<Line> named(String event, List<Line> lines) {
         Map<UUID, String> known = names.all(lines.stream()
                 .flatMap(it -> Stream.of(Objects.requireNonNullElse(it.before, ""), it.after))
@@ -234,10 +239,10 @@ public class EntryReading {
                             label.words(),
                             it.before == null ? null : TrailNames.inWords(it.before, known),
                             after,
-                            // what was changed is what the entry is about, whatever it is called
+                            // a changed value is the subject of the entry, so it is not hidden as technical
                             label.technical() && (it.before == null || it.same()) || TrailNames.isIds(after));
                 })
-                // two keys of the same name may hold the same
+                // two keys with the same label may have the same value
                 .filter(it -> seen.add(List.of(it.label, Objects.requireNonNullElse(it.before, ""), it.after)))
                 .toList();
     }
@@ -261,11 +266,11 @@ public class EntryReading {
         }
     }
 
-    /** A sentence that was kept by its key and arguments, in the reader's language. */
+    /** Renders a stored message key and its arguments in the user's language. */
     private String said(Map<?, ?> sentence) {
         Object[] arguments = sentence.get("arguments") instanceof List<?> list ? list.toArray() : new Object[0];
         String key = String.valueOf(sentence.get("key"));
-        // somebody may have written into the entry, and its page has to tell so
+        // the entry may have been tampered with, and its page must still render to report that
         return Objects.requireNonNull(messages.getMessage(key, arguments, key, LocaleContextHolder.getLocale()));
     }
 
@@ -285,7 +290,7 @@ public class EntryReading {
                 .toList();
     }
 
-    /** Without what it stands in, and without its row. */
+    /** Returns the last segment of a key, without its row index. */
     private static String last(String key) {
         return key.substring(key.lastIndexOf('.') + 1).replaceFirst("\\[.*", "");
     }

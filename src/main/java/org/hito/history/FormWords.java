@@ -22,13 +22,13 @@ import org.springframework.core.io.Resource;
 import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 import org.springframework.stereotype.Component;
 
-/** What forms are called, and what their choices say: records keep both by their keys. */
+/** Looks up the titles of forms and the labels of their options, which records store by key. */
 @Component
 public class FormWords {
 
     private static final String ALL = "classpath*:forms/*/*.form";
 
-    /** @param choices by the key of their field and their own */
+    /** @param choices by field key and option value */
     private record Words(Map<String, String> titles, Map<String, String> choices) {}
 
     private final FormTextSource texts;
@@ -58,7 +58,7 @@ public class FormWords {
 
     private record OwnForm(String id) {}
 
-    /** Ids of those whose title has this word, in small letters and without accents. */
+    /** Returns the ids of the forms whose title contains this word, given in lower case and without accents. */
     public List<String> called(String word) {
         return words().titles.entrySet().stream()
                 .filter(it -> SearchWords.plain(it.getValue()).contains(word))

@@ -37,8 +37,8 @@ import org.springframework.stereotype.Component;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Removes from the history of an initiative what its reader may not see, by the {@link ReadRule rule} of each event. The entry
- * itself stays, so that the chain can be followed. Auditors see everything.
+ * Redacts from an initiative's history what the user may not see, by the {@link ReadRule rule} of each event. The entry
+ * itself stays, so that the hash chain can be followed. Auditors see everything.
  */
 @Component
 class HistorySight {
@@ -76,7 +76,7 @@ class HistorySight {
             "text",
             "keeper");
 
-    /** What was entered in a task of a project. */
+    /** The keys of the answers entered in a project's task. */
     private static final Set<String> ANSWERS = Set.of(
             "data", "before", "after", "inputs", "flags", "flagReasons", "answers", "unmet", "grounds", "evidence");
 
@@ -141,13 +141,13 @@ class HistorySight {
     }
 
     /**
-     * What one reader sees of one initiative.
+     * What one user may see of one initiative's history.
      *
      * @param submitted number of the entry up to which the work has been submitted
-     * @param closed papers that the reader does not see
-     * @param open rounds that still take ballots
-     * @param projects that were put before a body of the reader
-     * @param recusedFrom whether the reader is recused from an item
+     * @param closed documents that are hidden from the user
+     * @param open rounds that still accept ballots
+     * @param projects that were submitted to one of the user's bodies
+     * @param recusedFrom whether the user is recused from a matter
      * @param submittedFiles ids of the files in submitted dossiers
      * @param withdrawnFiles ids of the files whose names only auditors read
      * @param rules gives the read rule of an entry
@@ -184,7 +184,7 @@ class HistorySight {
                 return entry;
             }
             if (EraseValues.erasedIn(entry).isPresent()) {
-                // it repeats what another entry says, which this reader may not see
+                // it repeats values of another entry, which this user may not see
                 return without(entry, data, REPEATED);
             }
             if (entry.event().equals("document.uploaded")
@@ -226,7 +226,7 @@ class HistorySight {
                         entry, data, entry.event().startsWith("task.") ? TASK_OF_PROJECT : data.keySet(), Map.of());
             }
             if (sight == Sight.BODY && isWorkOnProject(entry, data)) {
-                // what is before the council is read on the sheet that was frozen for it
+                // the council reads the submitted project on its frozen project sheet
                 return without(
                         entry,
                         data,
@@ -252,7 +252,10 @@ class HistorySight {
             return event.startsWith("council.opinion") ? OPINION : event.startsWith("document.") ? FILE : DRAFT;
         }
 
-        /** Whichever module wrote it: of a task stays that it is there, of the rest nothing. */
+        /**
+         * Whether the entry, from any module, is about a project that was not submitted to the user. Of a task only its
+         * existence is shown; of other entries, nothing.
+         */
         private boolean ofUnknownProject(HistoryEntry entry, Map<String, @Nullable Object> data) {
             return (data.get("project") != null || isWorkOnProject(entry, data))
                     && !projects.contains(String.valueOf(data.get("project")));
@@ -324,7 +327,7 @@ class HistorySight {
                 types::readRule);
     }
 
-    /** The same of several at once, by their ids. */
+    /** The same for several initiatives at once, by id. */
     Map<UUID, Glance> on(Collection<Initiative> several) {
         UUID reader = people.current().id();
         Map<UUID, Sight> sights = access.sights(several);
@@ -376,7 +379,10 @@ class HistorySight {
         return SingletonSupplier.of(() -> documents.withdrawnIn(initiatives));
     }
 
-    /** For somebody who works on a project without being in the team: no confidential entries, and no opinions of advisers. */
+    /**
+     * Redacts for a person who works on a project but is not on the team: no confidential entries, and no opinions of
+     * advisers.
+     */
     HistoryEntry outsideTheTeam(HistoryEntry entry) {
         Map<String, @Nullable Object> data = entry.data();
         if (data == null) {
@@ -388,7 +394,7 @@ class HistorySight {
         return entry.event().equals("council.opinion-given") ? Glance.without(entry, data, OPINION) : entry;
     }
 
-    /** Whether the reader may see what was entered at that moment: members of the council, once it lies before them. */
+    /** Whether the user may see what was entered at that moment. Council members may once it has been submitted to them. */
     boolean mayRead(Initiative initiative, Instant enteredAt) {
         Sight sight = access.sight(initiative);
         if (!sight.submittedOnly()) {
@@ -401,7 +407,7 @@ class HistorySight {
                         .isPresent();
     }
 
-    /** The entry without its content. It keeps its place, time, actor, event and hash. */
+    /** Returns the entry without its content. Its position, time, author, event and hash remain. */
     private static HistoryEntry withheld(HistoryEntry entry) {
         return new HistoryEntry(
                 entry.stream(),

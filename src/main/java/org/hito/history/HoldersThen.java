@@ -15,7 +15,7 @@ import org.hito.platform.Ids;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Who held a seat that left a vote: earlier entries name the seat alone, and its round knows for whom it was opened. */
+/** Adds the seat's holder to older recusal entries, which name only the seat. The holder is read from the round's roll. */
 @Component
 class HoldersThen {
 
@@ -28,7 +28,7 @@ class HoldersThen {
         this.rounds = rounds;
     }
 
-    /** Those of the entries that do not name the holder themselves, each with the holder. */
+    /** Maps each entry that lacks the holder to a copy with it. */
     Map<HistoryEntry, HistoryEntry> in(List<HistoryEntry> entries) {
         List<HistoryEntry> silent = entries.stream()
                 .filter(it -> it.event().startsWith(RECUSAL)

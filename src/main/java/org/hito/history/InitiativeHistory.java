@@ -33,12 +33,12 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/** The history of an initiative as its reader may see it, told in sentences. */
+/** Reads an initiative's audit entries as far as the user may see them, each described in a sentence. */
 @Component
 public class InitiativeHistory {
 
     /**
-     * An entry and how it is told.
+     * An entry with its sentence.
      *
      * @param who name of the person, or null for the system
      */
@@ -46,7 +46,7 @@ public class InitiativeHistory {
 
         private static final String INITIATIVE = "initiative:";
 
-        /** Of the page that shows it with all that belongs to it. */
+        /** The path of the entry's detail page. */
         public String path() {
             String stream = entry.stream();
             return (stream.startsWith(INITIATIVE)
@@ -57,9 +57,9 @@ public class InitiativeHistory {
     }
 
     /**
-     * What is asked for; nulls leave a side open.
+     * A null component does not filter.
      *
-     * @param people one of whom did it
+     * @param people the possible authors
      * @param since first moment
      */
     public record Filter(
@@ -126,7 +126,7 @@ public class InitiativeHistory {
         return history.page(query(initiative, filter), after, limit).with(found -> told(found, sight.on(initiative)));
     }
 
-    /** @param seq as it stands in an address: what is no number is no entry */
+    /** @param seq as given in the URL; anything but a number is not found */
     @Transactional(readOnly = true)
     public Told entry(UUID id, String seq) {
         Initiative initiative = access.visible(id);
@@ -143,7 +143,7 @@ public class InitiativeHistory {
         }
     }
 
-    /** Entries that the acting person reads with all that was entered, for whoever hands them on. */
+    /** Returns a test for the entries whose whole content the current user may read, for a caller that passes them on. */
     @Transactional(readOnly = true)
     public Predicate<HistoryEntry> whole(UUID id) {
         UnaryOperator<HistoryEntry> readable = readable(id);
@@ -170,13 +170,13 @@ public class InitiativeHistory {
                 .toList();
     }
 
-    /** Removes from an entry of this initiative what the acting person may not read. */
+    /** Returns a function that redacts this initiative's entries for the current user. */
     @Transactional(readOnly = true)
     public UnaryOperator<HistoryEntry> readable(UUID id) {
         return sight.on(access.visible(id))::cut;
     }
 
-    /** Names of those who have entries, for a choice. */
+    /** Returns the names of the entries' authors, for a filter. */
     public Map<UUID, PeopleNames.Name> people(UUID id) {
         return people.names(
                 history.actors(List.of(AuditStream.initiative(access.visible(id).id()))));
@@ -186,18 +186,18 @@ public class InitiativeHistory {
         return history.kinds(AuditStream.initiative(access.visible(id).id()));
     }
 
-    /** Entries of any stream, for whoever may see that stream whole; steps say what they were about. */
+    /** Describes entries of any stream without redaction; the caller checks access. Tasks are shown with their subject. */
     public List<Told> told(List<HistoryEntry> entries) {
         return told(entries, projects(entries), it -> true);
     }
 
-    /** Whoever does not read what was entered is not told either what it was about. */
+    /** Redacts and describes entries. A user who may not read a task's answers does not see its subject either. */
     private List<Told> told(List<HistoryEntry> found, HistorySight.Glance glance) {
         List<HistoryEntry> entries = HistorySight.cut(found, glance);
         return told(entries, projects(entries), it -> !glance.sight().submittedOnly() || hasAnswers(it));
     }
 
-    /** The same on a page of their project. */
+    /** Describes entries for their project's own page, without naming the project. */
     List<Told> toldInProject(List<HistoryEntry> entries) {
         return told(entries, Map.of(), it -> true);
     }
@@ -213,7 +213,7 @@ public class InitiativeHistory {
         return ids.isEmpty() ? Map.of() : projects.names(ids);
     }
 
-    /** Entries from which the project was cut name none. */
+    /** Returns null if the project was redacted from the entry. */
     private static @Nullable UUID project(HistoryEntry entry) {
         Object project = entry.data() == null ? null : entry.data().get("project");
         return entry.event().startsWith(TASK) && project != null ? UUID.fromString(project.toString()) : null;
@@ -241,7 +241,7 @@ public class InitiativeHistory {
                 .toList();
     }
 
-    /** What steps were about beside a project, by task. */
+    /** Returns the tasks' subjects other than a project, by task. */
     private Map<String, String> subjects(List<HistoryEntry> steps) {
         Set<String> ids = steps.stream().map(InitiativeHistory::task).collect(Collectors.toSet());
         Map<String, String> subjects = new HashMap<>(things.subjects(ids));

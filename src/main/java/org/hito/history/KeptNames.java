@@ -8,14 +8,14 @@ import java.util.regex.Pattern;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Values that are ids, by what people call those things: besides all that addresses name, seats. */
+/** Resolves stored ids to display names, for everything that a URL can name and also for seats. */
 @Component
 class KeptNames {
 
     private static final String ID = "[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}";
     private static final String NOBODY = "null";
 
-    /** A seat with its holder has two. */
+    /** One id, or two for a seat with its holder. */
     private static final Pattern IDS = Pattern.compile(ID + "(?: (?:" + ID + "|" + NOBODY + "))?");
 
     private final TrailNames names;

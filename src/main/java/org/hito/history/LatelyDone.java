@@ -36,11 +36,14 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/** What was done in the initiatives in whose team the reader is, in sentences, newest first; the auditor reads that of all. */
+/** Lists the recent activity in the user's own initiatives as sentences, newest first. Auditors see all initiatives. */
 @Component
 public class LatelyDone {
 
-    /** What opens, is taken or is read tells nobody what was done; of an erasure there is an entry for each value. */
+    /**
+     * Routine events that are left out, such as opening, claiming and reading. Erasures are left out because each value has
+     * its own entry.
+     */
     private static final Set<String> ROUTINE = Set.of(
             "task.created",
             "task.claimed",
@@ -57,10 +60,8 @@ public class LatelyDone {
             "access.refused");
 
     /**
-     * What is asked for.
-     *
      * @param initiative only this one, or null
-     * @param person only what this person did, or null
+     * @param person only this person's actions, or null
      * @param to last day
      */
     public record Asked(@Nullable UUID initiative, @Nullable UUID person, LocalDate from, LocalDate to) {}
@@ -68,7 +69,10 @@ public class LatelyDone {
     /** @param initiative its id */
     public record Done(UUID initiative, String name, Told told) {}
 
-    /** Entries {@code e} of initiatives in whose team {@code :person} is, or of all; for whoever is in none no entry is looked at. */
+    /**
+     * The SQL condition for entries {@code e} of initiatives on whose team {@code :person} is, or of all. For a user on no
+     * team, no entry is read.
+     */
     private static final String SEEN =
             """
             (:all OR EXISTS (SELECT 1 FROM hito_past.team_today t WHERE t.person = :person))
@@ -110,12 +114,15 @@ public class LatelyDone {
         this.calendar = calendar;
     }
 
-    /** Initiatives that are told of, to choose one. */
+    /** Returns the initiatives to offer in the filter. */
     public InitiativeChoice initiatives(@Nullable UUID chosen, @Nullable String called) {
         return choices.seen(people.current().has(Role.AUDITOR) ? "" : MINE, chosen, called);
     }
 
-    /** Whoever did something in these initiatives, whenever it was; where they are too many to choose from, whoever is in a team with the reader. */
+    /**
+     * Returns everyone who ever acted in these initiatives. If there are too many initiatives to list, returns the user's
+     * teammates.
+     */
     public Map<UUID, PeopleNames.Name> people(InitiativeChoice among) {
         if (!among.many()) {
             return names.names(history.actors(among.options().stream()
@@ -181,7 +188,7 @@ public class LatelyDone {
 
     private static final String IN_TIME = " AND e.at >= :from AND e.at < :until AND e.event <> ALL (:without)";
 
-    /** What {@link #SEEN} and {@link #IN_TIME} ask for, and how many rows a page reads. */
+    /** The parameters of {@link #SEEN} and {@link #IN_TIME}, and the page size. */
     private Map<String, Object> inTime(LocalDate from, LocalDate to) {
         PersonView reader = people.current();
         return Map.of(
@@ -227,7 +234,7 @@ public class LatelyDone {
         return page(sql.query(FOUND).list());
     }
 
-    /** Without what only an auditor looks for. */
+    /** Removes the hashes, which only auditors need. */
     private static HistoryEntry told(HistoryEntry entry) {
         if (entry.data() == null || Collections.disjoint(entry.data().keySet(), TrailSentences.FINGERPRINTS)) {
             return entry;

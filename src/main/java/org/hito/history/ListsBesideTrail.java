@@ -1,8 +1,11 @@
 package org.hito.history;
 
-/** Lists that are made from histories once and kept: whoever owns the database can take something out of them. */
+/**
+ * Lists that are derived from the audit log and then stored. A database owner could delete rows from them, so they can be
+ * rebuilt.
+ */
 public interface ListsBesideTrail {
 
-    /** Makes them again from the histories, and tells what was missing. */
+    /** Rebuilds the lists from the audit log and reports what was missing. */
     void makeAnew();
 }

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Where the work of an initiative or of a project stands in its diagrams, from the whole life down to the running step. */
+/** Shows the progress of an initiative or project in its BPMN diagrams, from the lifecycle process down to the running step. */
 @Component
 public class LiveDiagram {
 
@@ -41,13 +41,13 @@ public class LiveDiagram {
     private static final String GATING = "project-gating";
 
     /**
-     * Whose diagrams are looked at.
+     * The initiative or project whose diagrams are shown.
      *
-     * @param process of the whole life
-     * @param key of that life, the id of its aggregate
-     * @param base address under which the diagrams lie
-     * @param elsewhere steps that were gone through before this came here
-     * @param readable whether the reader may see what was entered at that moment
+     * @param process its lifecycle process
+     * @param key that process's business key, the id of its aggregate
+     * @param base the base URL of the diagrams
+     * @param elsewhere steps that were completed before the import
+     * @param readable whether the user may see what was entered at that moment
      */
     public record Life(
             String process,
@@ -57,16 +57,16 @@ public class LiveDiagram {
             Set<String> elsewhere,
             Predicate<Instant> readable) {}
 
-    /** A step in the list beside the picture; {@code opens} leads to the diagram that it calls. */
+    /** A step in the list beside the diagram; {@code opens} links to the diagram that it calls. */
     public record Line(String id, String name, String state, boolean human, String path, @Nullable String opens) {}
 
-    /** A diagram on the way down to the one shown. */
+    /** A breadcrumb link to a diagram. */
     public record Crumb(String name, String path) {}
 
     /**
-     * One diagram of an initiative with its tokens.
+     * One diagram with its tokens.
      *
-     * @param years what follows the creation of an initiative, where its whole life is shown
+     * @param years the operating years that follow an initiative's creation, if its lifecycle is shown
      */
     public record Shown(
             ProcessNode node,
@@ -77,11 +77,11 @@ public class LiveDiagram {
             List<Crumb> years) {}
 
     /**
-     * Something that was done at a step, or is open there.
+     * A completed or open task at a step.
      *
      * @param who who did it or has it now, or null
-     * @param path of the task, if the reader may do it
-     * @param hidden whether something was entered that the reader may not see yet
+     * @param path of the task, if the user may do it
+     * @param hidden whether it has answers that the user may not see yet
      */
     public record Act(
             TaskTrace task, @Nullable String who, @Nullable String path, List<FormValue> form, boolean hidden) {}
@@ -136,7 +136,7 @@ public class LiveDiagram {
                 at -> sight.mayRead(initiative, at));
     }
 
-    /** The diagrams of a project; its forms are read by whoever sees the work in it. */
+    /** The diagrams of a project. Its forms are visible to users who may see its work in progress. */
     public Life of(Project project) {
         return new Life(
                 GATING,
@@ -148,9 +148,9 @@ public class LiveDiagram {
     }
 
     /**
-     * Where a process lies in the diagrams of its life, or null for a life that has none.
+     * Returns the URL of a process instance's diagram, or null if its lifecycle has no diagram pages.
      *
-     * @param life process of the whole of it
+     * @param life the lifecycle process
      * @param process instance
      */
     public static @Nullable String path(String life, @Nullable String key, String process) {
@@ -158,7 +158,7 @@ public class LiveDiagram {
         return base == null || key == null ? null : base + key + "/diagram/" + process;
     }
 
-    /** The whole tree; its root is the life. */
+    /** Returns the process tree, whose root is the lifecycle. */
     public ProcessNode root(Life life) {
         List<ProcessNode> roots = processes.tree(life.process(), life.key().toString());
         if (roots.isEmpty()) {
@@ -201,7 +201,7 @@ public class LiveDiagram {
                 .toList();
     }
 
-    /** The creation of an initiative ends where its years begin, each with a diagram of its own. */
+    /** Returns the initiative's operating years, each of which has its own diagram. */
     private List<YearTold.Led> led(Life life) {
         return life.process().equals(LIFECYCLE) ? years.all(life.key()) : List.of();
     }
@@ -280,12 +280,12 @@ public class LiveDiagram {
         return node.children().stream().filter(it -> element.equals(it.callElement()));
     }
 
-    /** From the root down to the process; 404 for one that belongs to another life. */
+    /** Returns the processes from the root down to this one; 404 if it belongs to another lifecycle. */
     private List<ProcessNode> way(Life life, @Nullable String process) {
         return past.one(LiveDiagram::began, () -> wayTo(life, process));
     }
 
-    /** The last of them began when its first step was left, which its start is at once. */
+    /** Returns when the last process began: when it left its start event, which happens at once. */
     private static Instant began(List<ProcessNode> way) {
         return way.get(way.size() - 1).visits().values().stream()
                 .map(it -> Objects.requireNonNullElse(it.firstLeft(), it.lastEntered()))

@@ -7,7 +7,7 @@ import org.hito.audit.HistoryEntry;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** By which model a task was asked for: the entry that opened it names the version that was in force. */
+/** Finds the process model version that created a task, from the audit entry of the task's creation. */
 @Component
 public class ModelInForce {
 

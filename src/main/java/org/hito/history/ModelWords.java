@@ -13,7 +13,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Entries name parts of diagrams and decision tables by their ids; people know them by what stands in the picture. */
+/** Replaces the ids of diagram elements and decision table rows in audit entries with the labels that users see. */
 @Component
 class ModelWords {
 
@@ -50,9 +50,9 @@ class ModelWords {
     }
 
     /**
-     * Null where no diagram has it any more.
+     * Returns null if no diagram has the element any more.
      *
-     * @param process whose step it is; entries of steps that failed do not tell
+     * @param process the step's process; entries of failed steps do not name it
      */
     private @Nullable String step(@Nullable Object process, String element) {
         List<String> processes = process instanceof String told ? List.of(told) : models.processes();

@@ -16,13 +16,13 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 import org.springframework.web.util.UriComponentsBuilder;
 
-/** An address as people would say it: the thing by its name, or all of its kind, and which part of it. */
+/** Describes a logged URL in plain language: the record by its name, or its kind for a list, and the part that was requested. */
 @Component
 class PathWords {
 
     private static final int SHOWN = 8;
 
-    /** What was asked for as a condition is as long as a paragraph. */
+    /** Names are cut to this length, because a condition's text can be a whole paragraph. */
     private static final int LONGEST = 80;
 
     private final MessageSource messages;
@@ -38,8 +38,8 @@ class PathWords {
     }
 
     /**
-     * @param path as it is on record, with what followed a question mark
-     * @param names of things whose ids stand in it
+     * @param path as it was logged, with its query string
+     * @param names of the records whose ids it contains
      */
     String said(String path, Map<UUID, String> names) {
         List<String> steps = Arrays.stream(path.replaceFirst("[?#].*", "").split("/", -1))
@@ -69,20 +69,20 @@ class PathWords {
                 .isPresent();
     }
 
-    /** A list or an export that was asked for about one thing. */
+    /** Returns the record by which a list or export was filtered. */
     private static Optional<UUID> askedFor(String path, Map<UUID, String> names) {
         return TrailNames.ids(path).filter(names::containsKey).findFirst();
     }
 
-    /** The address is that of this thing, and not of a list that was asked for about it. */
+    /** Whether the URL is that of the record itself, not of a list filtered by it. */
     private static boolean isAt(List<String> steps, UUID id) {
         return steps.size() > 1 && steps.get(1).startsWith(id.toString());
     }
 
     /**
-     * Of one without a name the beginning of its id tells it from others.
+     * A record without a name is identified by the start of its id.
      *
-     * @param ofKind whether its name says whose it is and not what
+     * @param ofKind whether the name is that of its owner rather than its own
      */
     private String thing(String kind, UUID id, @Nullable String name, boolean ofKind) {
         if (name == null) {
@@ -103,7 +103,7 @@ class PathWords {
                 .reduce((first, last) -> last);
     }
 
-    /** As of which it was read. */
+    /** Returns the as-of date of the request. */
     private Optional<String> day(String path) {
         return path.contains(AsOfPaths.AT + "=") && asOf.isAsOf(path.replaceFirst("[?#].*", ""))
                 ? Optional.ofNullable(UriComponentsBuilder.fromUriString(path)

@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/** What the history of an initiative tells of one of its projects, for those who see the work in it; of its votes for the team and auditors. */
+/**
+ * Reads the audit entries about one project, for users who may see its work. Entries about its votes are shown only to the
+ * team and auditors.
+ */
 @Component
 public class ProjectHistory {
 
@@ -42,7 +45,6 @@ public class ProjectHistory {
         this.rounds = rounds;
     }
 
-    /** In the order that is asked for. */
     @Transactional(readOnly = true)
     public PageOf<InitiativeHistory.Told> page(UUID id, boolean newestFirst, @Nullable String after, int limit) {
         Project project = access.visible(id);
@@ -56,7 +58,7 @@ public class ProjectHistory {
                     .with(found -> sentences.toldInProject(
                             found.stream().map(sight::outsideTheTeam).toList()));
         }
-        // entries of a vote name neither the project nor, after the first one, what was asked
+        // the entries of a vote do not name the project, and only the first names the matter
         PageOf.all(from -> rounds.page(new RoundList.Filter(initiative, null, null), from, PageLimit.MAX))
                 .filter(it -> id.equals(it.item().project()))
                 .forEach(it -> {

@@ -9,7 +9,10 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Why somebody was refused something, in the words that they read. What they had typed is not on record and is left open. */
+/**
+ * Rebuilds the error message that a user saw when a logged request was rejected. Their input is not logged, so it appears as
+ * an ellipsis.
+ */
 @Component
 class RefusalWords {
 
@@ -23,8 +26,8 @@ class RefusalWords {
     }
 
     /**
-     * @param refused {@code detail} as it was recorded, which is the key of a sentence, or names fields of a form; and {@code
-     *     problem}, its type; {@code figures} fill its places, which earlier entries leave open; a summary has a {@code count}
+     * @param refused the logged data: {@code detail} is a message key or names form fields; {@code problem} is its type;
+     *     {@code figures} are the message's arguments, which older entries lack; a summary has a {@code count}
      */
     String said(Map<String, @Nullable Object> refused) {
         String reason = reason(refused);
@@ -39,7 +42,7 @@ class RefusalWords {
         String said = refused.get("figures") instanceof List<?> figures
                 ? filled("" + detail, figures.toArray())
                 : text("" + detail);
-        // a title says more than a sentence with gaps, but for rules that refused what was typed well
+        // a title is clearer than a sentence with gaps, except for errors about the input
         boolean gaps = said.contains(OPEN) && !("" + detail).startsWith("form.error.") && !"bad-input".equals(type);
         return Stream.of(gaps ? "" : said, text("problem.title." + type), said)
                 .filter(it -> !it.isEmpty())
@@ -55,16 +58,16 @@ class RefusalWords {
         return String.valueOf(messages.getMessage(key, figures, "", LocaleContextHolder.getLocale()));
     }
 
-    /** A kind of refusal alone, by its title, or by what is said for it. */
+    /** Describes a type of rejection by its title or its message. */
     String ofType(String type) {
         return said(Map.of("problem", type, "detail", ""));
     }
 
-    /** A text of the product with its gaps open; nothing where there is none. */
+    /** Returns a message with its placeholders replaced by an ellipsis; empty if there is none. */
     String text(String key) {
         String text = String.valueOf(messages.getMessage(key, null, "", LocaleContextHolder.getLocale()));
         String open = TYPED.matcher(text).replaceAll(OPEN);
-        // what has places to fill writes its apostrophes twice
+        // messages with placeholders double their apostrophes
         return open.equals(text) ? text : TYPED.matcher(open).replaceAll(OPEN).replace("''", "'");
     }
 }

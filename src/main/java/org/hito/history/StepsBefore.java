@@ -8,7 +8,7 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.Milestone;
 import org.hito.initiative.Phase;
 
-/** Steps in the diagram of a whole life that an initiative had gone through when it came here, so that no token ever did. */
+/** Finds the lifecycle steps that an initiative had completed before it was imported, and that no token therefore passed. */
 final class StepsBefore {
 
     private static final String LAUNCH = "UserTask_RecordLaunch";
@@ -27,7 +27,7 @@ final class StepsBefore {
         return steps;
     }
 
-    /** As the elements of the diagram are called after it. */
+    /** Returns the phase's name as it appears in element ids. */
     private static String name(Phase phase) {
         return phase.name().charAt(0) + phase.name().substring(1).toLowerCase(Locale.ROOT);
     }

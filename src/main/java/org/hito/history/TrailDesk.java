@@ -20,17 +20,17 @@ import org.hito.platform.PageOf;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** The whole trail for the auditor: all streams and what is in each. Nobody else comes in. */
+/** Lets auditors browse the whole audit log: all streams and their entries. Everyone else is denied. */
 @Component
 public class TrailDesk {
 
-    /** @param name of what the stream is about, or the stream's own */
+    /** @param name of the stream's subject, or else of the stream itself */
     public record Line(History.Head head, String name) {}
 
     /**
-     * Which entries of a stream are asked for; nulls leave a side open.
+     * A filter for a stream's entries; a null component does not filter.
      *
-     * @param kind what stands before the dot of the event: {@code access}
+     * @param kind the event's prefix before the dot, such as {@code access}
      * @param person username or name
      */
     public record Filter(
@@ -108,7 +108,7 @@ public class TrailDesk {
         return bodies.get(id);
     }
 
-    /** The person of that username, else whoever is called so, which may be nobody; null where nobody is asked for. */
+    /** Returns the person with this username or else all people with this name, possibly none. Returns null for blank input. */
     public @Nullable Set<UUID> who(@Nullable String typed) {
         if (typed == null || typed.isBlank()) {
             return null;

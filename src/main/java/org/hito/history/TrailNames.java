@@ -27,14 +27,14 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** What entries keep by its id, by the name that it has now: people, initiatives, projects and bodies. */
+/** Resolves the ids in audit entries to the current names of people, initiatives, projects and bodies. */
 @Component("trailNames")
 public class TrailNames {
 
-    /** Address of what somebody asked for: only the trail of readings and refusals has it, which auditors read. */
+    /** The key of a requested URL. Only entries about reads and rejections have it, and only auditors read those. */
     static final String PATH = "path";
 
-    /** Those who are told of in a sentence beside the one who acted. */
+    /** The keys of the people whom a sentence names besides its author. */
     private static final Set<String> PEOPLE = Set.of("holder", "substitute", "person", "owner");
 
     private static final Pattern ID = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
@@ -75,19 +75,19 @@ public class TrailNames {
         this.messages = messages;
     }
 
-    /** What the sentences of these entries name by an id. */
+    /** Returns the names of the ids that these entries' sentences mention. */
     Map<UUID, String> in(List<HistoryEntry> entries) {
         Map<UUID, String> names = new HashMap<>(inPaths(ids(entries, PATH::equals)));
         names.putAll(people(ids(entries, PEOPLE::contains)));
         return names;
     }
 
-    /** What an address names by its id, for auditors; empty where it has no name of its own. */
+    /** Returns the name of an id in a URL, for auditors; empty if it has none. */
     public String ofThing(UUID id) {
         return inPaths(Set.of(id)).getOrDefault(id, "");
     }
 
-    /** For auditors, who see every round and every organisation: only they read addresses. */
+    /** Resolves ids in URLs. Only auditors read URLs, and they may see every round and organisation. */
     Map<UUID, String> inPaths(Set<UUID> ids) {
         Map<UUID, String> names = new HashMap<>(all(ids));
         List<UUID> others = ids.stream().filter(it -> !names.containsKey(it)).toList();
@@ -102,7 +102,7 @@ public class TrailNames {
         return names;
     }
 
-    /** Names by id; what has none is left out. */
+    /** Returns names by id; ids without a name are left out. */
     public Map<UUID, String> all(Set<UUID> ids) {
         if (ids.isEmpty()) {
             return Map.of();
@@ -114,7 +114,7 @@ public class TrailNames {
         return names;
     }
 
-    /** What histories are about, by their streams; one that is about nothing any more keeps the name of its stream. */
+    /** Returns the name of each stream's subject, or the stream's own name if the subject no longer exists. */
     Map<String, String> ofStreams(List<String> streams) {
         Map<UUID, String> names = all(streams.stream().flatMap(TrailNames::ids).collect(Collectors.toSet()));
         return streams.stream().distinct().collect(Collectors.toMap(it -> it, it -> ids(it).map(names::get)
@@ -123,7 +123,7 @@ public class TrailNames {
                 .orElse(it)));
     }
 
-    /** The same for a page: what is about nothing else is said in words. */
+    /** The same for a page; streams without a subject get a translated label. */
     public Map<String, String> said(List<String> streams) {
         Map<String, String> names = ofStreams(streams);
         names.replaceAll((stream, name) -> String.valueOf(
@@ -135,19 +135,19 @@ public class TrailNames {
         return said(List.of(stream)).getOrDefault(stream, stream);
     }
 
-    /** An address with names in the place of ids; of an id without a name its beginning tells it from others. */
+    /** Replaces the ids in a URL with names. An id without a name is shortened. */
     static String inPath(String path, Map<UUID, String> names) {
         return ID.matcher(path)
                 .replaceAll(found -> Matcher.quoteReplacement(names.getOrDefault(
                         UUID.fromString(found.group()), found.group().substring(0, SHOWN) + "…")));
     }
 
-    /** Whether a value is ids and nothing else: one that somebody typed in a text stays. */
+    /** Whether a value consists only of ids. An id typed inside a text is not replaced. */
     static boolean isIds(String value) {
         return IDS.matcher(value).matches();
     }
 
-    /** Ids by their names; those that have none stay. */
+    /** Replaces ids with names; ids without a name are unchanged. */
     static String inWords(String value, Map<UUID, String> names) {
         return isIds(value)
                 ? ID.matcher(value)
@@ -164,7 +164,7 @@ public class TrailNames {
                 .collect(Collectors.toSet());
     }
 
-    /** Those that stand in a text. */
+    /** Returns the ids found in a text. */
     public static Stream<UUID> ids(String text) {
         return ID.matcher(text).results().map(MatchResult::group).map(UUID::fromString);
     }

@@ -22,7 +22,10 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Tells an entry of the trail in one sentence of the reader's language: {@code trail.<event>} with its data filled in. */
+/**
+ * Describes an audit entry in one sentence in the user's language: the message {@code trail.<event>} with the entry's data
+ * filled in.
+ */
 @Component
 public class TrailSentences {
 
@@ -45,15 +48,15 @@ public class TrailSentences {
     private static final Set<String> MEASURED = Set.of("value", "baseline", "was", "quantity");
     private static final int MOST_DECIMALS = 10;
 
-    /** Years, and what is counted one by one, are read without separators. */
+    /** Smaller numbers, such as years and counts, are shown without separators. */
     private static final int LONG = 10_000;
 
     private static final String REFUSED = "access.refused";
 
-    /** People of firms are on record by their user names, which are theirs alone: they are told by the name of their account. */
+    /** Firms' users are logged by their unique user name, but shown by the name of their account. */
     private static final String OF_PEOPLE = "identity.";
 
-    /** A file says in which form it was attached, where somebody filled in one. */
+    /** An upload's entry names the form in which the file was attached, if any. */
     private static final String UPLOADED = "document.uploaded";
 
     private static final String FORM = "form";
@@ -62,10 +65,10 @@ public class TrailSentences {
     private static final String OF_PAPER = "sha256";
     private static final String OF_PAGE = "digest";
 
-    /** Keys of fingerprints of what was submitted: proof for who audits, noise for who reads what was done. */
+    /** The keys of the hashes of submitted content: proof for auditors, but noise in an activity list. */
     static final Set<String> FINGERPRINTS = Set.of(OF_PAPER, OF_PAGE);
 
-    /** Sentences that have a brief form where this part of their data is not there, or not for their reader. */
+    /** Events that have a shorter sentence for when this field is missing or hidden from the user. */
     private static final Map<String, String> BRIEF = Map.ofEntries(
             Map.entry("actor.contribution-spent", "payee"),
             Map.entry("business.commitment-kept", "was"),
@@ -95,7 +98,7 @@ public class TrailSentences {
             Map.entry("identity.sign-in-failed", "person"),
             Map.entry("identity.sign-in-throttled", "person"));
 
-    /** Where the constants of a value have their texts, if that is not named after its key. */
+    /** The message prefix for a field's constants, if it differs from the field's key. */
     private static final Map<String, String> TYPES = Map.ofEntries(
             Map.entry("about", "business.asked"),
             Map.entry("area", "NeedArea"),
@@ -116,7 +119,7 @@ public class TrailSentences {
             Map.entry("subject", "IndicatorSubject"),
             Map.entry("thresholdOf", "ThresholdBase"));
 
-    /** What these are about is nothing to whoever does not see the project of which they tell. */
+    /** Event prefixes whose subject is hidden from users who may not see the entry's project. */
     private static final List<String> OF_PROJECTS =
             List.of("project.", "actor.contribution-", "council.opinion", "council.consultation-", "operation.goal-");
 
@@ -156,9 +159,9 @@ public class TrailSentences {
     }
 
     /**
-     * @param actor the name of who acted, or null for the system
-     * @param about what a step was about, or null where that is clear: it has the same name in every project
-     * @param names of what the entry keeps by its id
+     * @param actor the name of the author, or null for the system
+     * @param about the task's subject, or null if it is obvious; tasks have the same name in every project
+     * @param names of the ids in the entry
      */
     String of(HistoryEntry entry, @Nullable String actor, @Nullable String about, Map<UUID, String> names) {
         Map<String, @Nullable Object> data = entry.data() == null ? Map.of() : entry.data();
@@ -190,17 +193,17 @@ public class TrailSentences {
         return phrases.say(key(entry, data, told), told).strip();
     }
 
-    /** An id says nothing to a reader: who has no name any more is left out. */
+    /** Replaces an id with its name, or with nothing if it no longer has one. */
     private static String named(String words, Map<UUID, String> names) {
         return Ids.find(words).map(it -> names.getOrDefault(it, "")).orElse(words);
     }
 
-    /** The beginning of a fingerprint is enough to tell it from others; the whole one stands with the data. */
+    /** Shortens a hash to its start; the full value is shown with the entry's data. */
     private static String brief(String words) {
         return FINGERPRINT.matcher(words).matches() ? words.substring(0, SHOWN) + "…" : words;
     }
 
-    /** What its reader may not see is told by a sentence without it. */
+    /** Picks the message key. If data are hidden from the user, it picks a sentence without them. */
     private static String key(HistoryEntry entry, Map<String, @Nullable Object> data, Map<String, String> told) {
         if (data.containsKey(HistorySight.WITHHELD)) {
             return "history.withheld";
@@ -225,7 +228,7 @@ public class TrailSentences {
         return "trail." + entry.event() + (secret ? ".secret" : "");
     }
 
-    /** A value as people read it: constants by their text, dates and money as everywhere else. */
+    /** Formats a value for display: constants by their label, and dates and money in the usual format. */
     public String inWords(String key, @Nullable Object value) {
         if (value instanceof Map<?, ?> change && change.containsKey("after")) {
             return inWords(key, change.get("after"));
@@ -245,7 +248,7 @@ public class TrailSentences {
         if (key.equals("title")) {
             return titles.say(plain);
         }
-        // forms keep some answers as texts
+        // forms store some answers as text
         if (plain.equals("true") || plain.equals("false")) {
             return text(plain.equals("true") ? "form.yes" : "form.no", plain);
         }

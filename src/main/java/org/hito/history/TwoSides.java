@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Changes that an entry keeps under two keys, or beside a name that no longer holds, as one change each. */
+/** Pairs the old and new values that an audit entry stores under separate keys, so that each shows as one change. */
 final class TwoSides {
 
     private static final String BEFORE = "before";
@@ -14,7 +14,7 @@ final class TwoSides {
     private static final String NAME = "name";
     private static final String DISPLAY_NAME = "displayName";
 
-    /** By event, under which key stands what there was before, and under which what there is since. */
+    /** By event, the key of each old value and the key of its new value. */
     private static final Map<String, Map<String, String>> KEYS = Map.of(
             "actor.renamed", Map.of("earlier", NAME),
             "business.commitment-kept", Map.of("was", "became"),
@@ -29,7 +29,7 @@ final class TwoSides {
 
     private TwoSides() {}
 
-    /** The same data, with both sides of each change under the key of what there is since. */
+    /** Returns the data with both values of each change under the key of the new one. */
     static Map<String, @Nullable Object> joined(String event, Map<String, @Nullable Object> data) {
         Map<String, @Nullable Object> joined = new HashMap<>(data);
         KEYS.getOrDefault(event, Map.of()).forEach((before, after) -> {
@@ -45,7 +45,7 @@ final class TwoSides {
             after.forEach((key, now) -> join(joined, String.valueOf(key), before.get(key), now));
         }
         if (data.get(DISPLAY_NAME) instanceof Map<?, ?> renamed) {
-            // the entry names the person as everybody knew them until then
+            // the entry's name is the person's name before the change
             joined.remove(DISPLAY_NAME);
             joined.put(NAME, renamed);
         }
@@ -54,7 +54,7 @@ final class TwoSides {
 
     private static void join(
             Map<String, @Nullable Object> joined, String key, @Nullable Object before, @Nullable Object after) {
-        // what has parts is read as it stands; of the rest its reader learns that it is the same as before
+        // an unchanged map or list is shown once; any other value is shown as unchanged
         if (Objects.equals(before, after) && (after == null || after instanceof Map || after instanceof List)) {
             joined.put(key, after);
             return;

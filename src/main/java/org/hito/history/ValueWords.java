@@ -17,8 +17,8 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
 /**
- * What an entry keeps under one key, as people read it. Constants and keys of sentences are said by the text that the product has for
- * them, whichever module wrote them; what somebody typed stays.
+ * Formats one value of an audit entry for display. Constants and message keys are translated, whichever module wrote them.
+ * Text that a user typed is not changed.
  */
 @Component
 public class ValueWords {
@@ -31,7 +31,7 @@ public class ValueWords {
     static final String REFUSED = "access.refused";
     private static final String PROBLEM = "problem";
 
-    /** What was changed about somebody of a firm, of whom the values are not kept. */
+    /** The key that names the changed field of a firm's contact. The values themselves are not stored. */
     private static final String FIELD = "field";
 
     private final TrailSentences sentences;
@@ -41,7 +41,7 @@ public class ValueWords {
     private final EntryLabels labels;
     private final AllTexts texts;
 
-    /** By the constant, the keys of all its texts. They do not change while Hito runs. */
+    /** All message keys of each constant. They do not change while Hito runs. */
     private volatile Map<String, List<String>> constants = Map.of();
 
     ValueWords(
@@ -59,7 +59,7 @@ public class ValueWords {
         this.texts = texts;
     }
 
-    /** What a form or model is called that an entry names with its version: {@code decide-gate:1}. */
+    /** Returns the title of a form or model that an entry refers to with its version, such as {@code decide-gate:1}. */
     public String ofReference(String reference) {
         String key = reference.replaceFirst(":\\d+$", "");
         String table = refusals.text("DecisionTable." + key);
@@ -68,12 +68,15 @@ public class ValueWords {
         return name.equals(key) ? forms.ownTitle(key) : name;
     }
 
-    /** What somebody chose in a form that brought its choices along, as a constant; anything else is in words already. */
+    /** Translates a form's option if its value is a constant. Any other value is already display text. */
     String chosen(String key, String choice) {
         return CONSTANT.matcher(choice).matches() ? constant("", key, choice) : choice;
     }
 
-    /** Why somebody was refused something, as the sentence says it; its kind would be another reason. */
+    /**
+     * Replaces the error details of a denied request with the error message. The error type alone would suggest a different
+     * reason.
+     */
     Map<String, @Nullable Object> ofRefusal(Map<String, @Nullable Object> data) {
         Map<String, @Nullable Object> told = new HashMap<>(data);
         told.keySet().removeAll(Set.of(PROBLEM, "detail", "figures"));
@@ -81,7 +84,7 @@ public class ValueWords {
         return told;
     }
 
-    /** @param event that the value is of: several enumerations may share a constant */
+    /** @param event the event that the value belongs to; needed because several enums may share a constant name */
     public String of(String event, String key, @Nullable Object value) {
         if (value instanceof List<?> list) {
             List<String> all = list.stream().map(it -> of(event, key, it)).toList();
@@ -92,7 +95,7 @@ public class ValueWords {
         if (key.equals("size") && value instanceof Number && event.startsWith("document.")) {
             return refusals.text("document.bytes").replace("{0}", said);
         }
-        // entries of firms without a place in the chain have always spelt that so
+        // entries have always stored the text "null" for a firm without a chain link
         if (key.equals("chainLink") && "null".equals(value)) {
             return "";
         }
@@ -121,8 +124,8 @@ public class ValueWords {
     }
 
     /**
-     * By the enumeration that is called most like the event and the key, {@code NetworkEventKind} for the kind of a network's event; where
-     * none is called like both, by the choice of a form that asks for it.
+     * Translates a constant with the enum whose name best matches the event and the key, such as {@code NetworkEventKind}
+     * for the kind of a network's event. If no enum matches both, uses the option label of a form with that field.
      */
     private String constant(String event, String key, String constant) {
         String last = key.toLowerCase(Locale.ROOT);
@@ -141,7 +144,7 @@ public class ValueWords {
                 .orElse(constant);
     }
 
-    /** Pages have texts of their own for some: {@code keeping.ground.REQUEST}. */
+    /** Finds a page-specific text for a constant, such as {@code keeping.ground.REQUEST}. */
     private Optional<String> ofPage(String key, String constant) {
         return constants().getOrDefault(constant, List.of()).stream()
                 .filter(it -> it.replace("-", "")

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.format.annotation.DateTimeFormat;
 import org.springframework.web.util.UriComponentsBuilder;
 
-/** What an address asks of the history of an initiative, on its page and in its files; empty fields ask nothing. */
+/** The query parameters that filter an initiative's history page and its exports. Empty fields do not filter. */
 record AskedHistory(
         @Nullable UUID person,
         @Nullable String kind,
@@ -32,7 +32,7 @@ record AskedHistory(
         return Stream.of(person, phase, since).anyMatch(Objects::nonNull) || kind != null && !kind.isEmpty();
     }
 
-    /** The same for another address: with its question mark, or nothing. */
+    /** Returns the filter as a query string with its leading question mark, or an empty string. */
     String query() {
         UriComponentsBuilder address = UriComponentsBuilder.newInstance();
         if (person != null) {

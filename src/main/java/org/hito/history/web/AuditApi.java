@@ -20,13 +20,13 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The auditor's desk by API: sign-ins, refusals and reads in the system's stream, and every other stream. */
+/** The REST endpoints for auditors: the system stream (sign-ins, denied requests and reads) and all other audit streams. */
 @RestController
 @ApiTag(ApiSubject.AUDIT)
 @RequestMapping("/api/audit")
 class AuditApi {
 
-    /** @param hash of the last entry */
+    /** @param hash the hash of the last entry */
     record StreamJson(String stream, String name, long entries, String hash, @Nullable OffsetDateTime lastAt) {}
 
     private final TrailDesk desk;

@@ -22,14 +22,14 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** The auditor's desk: all streams, who signed in, who was refused and who read what. */
+/** The audit log pages for auditors: all streams, sign-ins, denied requests and reads. */
 @Controller
 @RequestMapping("/audit")
 public class AuditPages {
 
     /**
-     * @param kind what it is the history of, or null where its name says it
-     * @param path of the history behind it, or null
+     * @param kind the type of the stream's subject, or null if the name is enough
+     * @param path the page with the stream's entries, or null
      */
     record Line(History.Head head, String name, @Nullable String kind, @Nullable String path) {}
 
@@ -68,7 +68,7 @@ public class AuditPages {
         String stream = it.head().stream();
         String kind = text("portfolio.audit.about." + stream.replaceFirst(":.*", ""));
         String name = it.name().equals(stream) ? text("portfolio.audit.stream." + stream) : it.name();
-        // what is gone has no name left
+        // a deleted subject has no name
         return new Line(it.head(), name == null ? Objects.requireNonNullElse(kind, stream) : name, kind, path(stream));
     }
 
@@ -76,7 +76,7 @@ public class AuditPages {
         return messages.getMessage(key, null, null, LocaleContextHolder.getLocale());
     }
 
-    /** Entries of the system stream, newest first: sign-ins, refusals, reads, people. */
+    /** Lists the system stream, newest first: sign-ins, denied requests, reads and account changes. */
     @GetMapping("/system")
     String system(
             @RequestParam(required = false) @Nullable String kind,
@@ -87,7 +87,7 @@ public class AuditPages {
         return entries(AuditStream.SYSTEM, kind, person, from, after, model);
     }
 
-    /** Entries of a body, newest first: its seats, its rule, and what it decides about no initiative. */
+    /** Lists a body's entries, newest first: its seats, its rule, and its decisions that concern no initiative. */
     @GetMapping("/bodies/{id}")
     String body(
             @PathVariable String id,
@@ -124,7 +124,7 @@ public class AuditPages {
         return "portfolio/audit-system";
     }
 
-    /** An entry of a history that has no page of its own. */
+    /** Shows an entry of a stream that has no history page of its own. */
     @GetMapping("/streams/{stream}/{seq}")
     String entry(@PathVariable String stream, @PathVariable String seq, Model model) {
         model.addAttribute("stream", names.ofStream(stream));
@@ -145,7 +145,7 @@ public class AuditPages {
         return stream.equals(AuditStream.SYSTEM.name()) ? "/audit/system" : null;
     }
 
-    /** Where an entry of any stream is read. */
+    /** Returns the URL path of an entry in any stream. */
     public static String path(String stream, long seq) {
         return (stream.startsWith(INITIATIVE) ? path(stream) : "/audit/streams/" + stream) + "/" + seq;
     }

@@ -13,7 +13,7 @@ import org.hito.platform.past.Past;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Lets every page that tells entries say which of them are not as they were written, as {@code @changedEntries}. */
+/** Lets templates mark audit entries that were altered after they were written, as {@code @changedEntries}. */
 @Component
 public class ChangedEntries {
 
@@ -25,7 +25,7 @@ public class ChangedEntries {
         this.past = past;
     }
 
-    /** What is wrong, by the line that tells it; also where a line tells several entries together. */
+    /** Returns the flaw of each affected line, including lines that combine several entries. */
     public Map<HistoryEntry, Flaw> among(Collection<HistoryLine> lines) {
         Map<Place, Flaw> found =
                 flaws(lines.stream().flatMap(ChangedEntries::places).toList());
@@ -44,12 +44,12 @@ public class ChangedEntries {
         return flaws(List.of(place)).get(place);
     }
 
-    /** Numbers of the entries that tell which values of this one were erased, and why. */
+    /** Returns the numbers of the entries that record which values of this entry were erased, and why. */
     public List<Long> erasures(HistoryEntry entry) {
         return past.now(() -> check.erasures(new Place(entry.stream(), entry.seq())));
     }
 
-    /** An entry of then may have lost a value since: what tells of that is younger. */
+    /** Always checks against the present, because the entry that records an erasure may be later than the as-of date. */
     Map<Place, Flaw> flaws(Collection<Place> places) {
         return past.now(() -> check.flaws(places));
     }

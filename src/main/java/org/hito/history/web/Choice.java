@@ -6,10 +6,10 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.audit.PeopleNames;
 
-/** Something to choose in a filter. */
+/** An option in a filter's drop-down list. */
 record Choice(UUID id, String name) {
 
-    /** People by name. */
+    /** Returns people as options, sorted by name. */
     static List<Choice> of(Map<UUID, PeopleNames.Name> people) {
         return people.entrySet().stream()
                 .map(it -> new Choice(it.getKey(), it.getValue().displayName()))

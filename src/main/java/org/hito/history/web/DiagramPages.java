@@ -13,7 +13,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestMapping;
 
-/** The diagrams of an initiative with their tokens, and what was done at each step. */
+/** Shows an initiative's BPMN diagrams with their tokens, and what was done at each step. */
 @Controller
 @RequestMapping("/initiatives/{id}/diagram")
 class DiagramPages {
@@ -36,7 +36,7 @@ class DiagramPages {
         return "portfolio/diagram";
     }
 
-    /** The panel beside the picture, or a page of its own without script. */
+    /** Renders the panel beside the diagram, or a full page if JavaScript is off. */
     @GetMapping("/{process}/steps/{element}")
     String step(
             @PathVariable String id,

@@ -7,7 +7,7 @@ import org.hito.platform.CommunityCalendar;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Entries as a file for programs, one a line and written as they are read, so that their number does not matter. */
+/** Streams audit entries as a JSON array, one per line, so that any number of entries can be exported. */
 @Component
 public class EntriesAsJson {
 
@@ -26,7 +26,7 @@ public class EntriesAsJson {
             out.write(json.writeValueAsString(EntryJson.of(it, calendar)));
             before[0] = ",\n";
         });
-        // a filter may leave nothing
+        // the filter may match no entries
         out.write(before[0].startsWith("[") ? "[]\n" : "\n]\n");
     }
 }

@@ -10,10 +10,10 @@ import org.hito.platform.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An entry of the trail as data.
+ * An audit entry in the REST API.
  *
- * @param summary the entry in one sentence of the asked language
- * @param data what was entered, as far as the reader sees it
+ * @param summary the entry as one sentence in the requested language
+ * @param data the entry's data, limited to what the user may see
  */
 public record EntryJson(
         String stream,
@@ -27,7 +27,7 @@ public record EntryJson(
         @Nullable Map<String, @Nullable Object> data,
         String hash) {
 
-    /** @param username null for the process; who caused it stands in the data */
+    /** @param username null if the process acted; the data then name the user who triggered it */
     @Schema(name = "EntryActor")
     public record ActorJson(Actor.Kind kind, @Nullable String username) {}
 

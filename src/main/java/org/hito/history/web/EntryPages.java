@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.ui.Model;
 
-/** One entry of any history with all that was entered, in words. */
+/** Fills the model of the page that shows one audit entry with all its data as readable text. */
 @Component
 class EntryPages {
 
@@ -29,9 +29,9 @@ class EntryPages {
     }
 
     /**
-     * @param entries where those of the same history lie
-     * @param audited whether its reader checks the record: ids and fingerprints say nothing to anybody else
-     * @return name of the page
+     * @param entries the base path of the entries of the same history
+     * @param audited whether the user is auditing; ids and fingerprints are hidden from everybody else
+     * @return the view name
      */
     String show(Told told, String entries, boolean audited, Model model) {
         Map<String, @Nullable Object> data = told.entry().data();
@@ -54,14 +54,17 @@ class EntryPages {
                         .filter(it -> !it.technical() || audited)
                         .toList());
         model.addAttribute("form", form && data != null ? reading.form(String.valueOf(data.get("task"))) : List.of());
-        // an entry that lost its data outside Hito was not cut for its reader
+        // data that were removed outside Hito must not be shown as hidden from this user
         model.addAttribute(
                 "cut",
                 told.entry().event().equals("task.submitted") && !form && data != null && data.containsKey("process"));
         return "portfolio/history-entry";
     }
 
-    /** Number of the entry so many places away, if there is one; who reads one of a history may read all of it. */
+    /**
+     * Returns the number of the entry at the given offset, or null if there is none. A user who may read one entry of a
+     * history may read all of them.
+     */
     private @Nullable Long beside(HistoryEntry entry, int away) {
         long seq = entry.seq() + away;
         return history.at(List.of(new History.Place(entry.stream(), seq))).isEmpty() ? null : seq;

@@ -12,8 +12,8 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
 /**
- * Tells tasks that opened for each member of a body at once in one line, which leads to every entry. Interface and exports
- * tell each entry on its own.
+ * Combines the entries of a task that opened for all members of a body into one history line, which links to each entry. The
+ * REST API and the exports list the entries separately.
  */
 @Component
 public class FoldedHistory {
@@ -53,7 +53,7 @@ public class FoldedHistory {
                                 .toList());
     }
 
-    /** The sentence goes on where its full stop was. */
+    /** Extends the sentence, replacing its full stop. */
     private String sentence(String one, HistoryEntry entry, int count) {
         String open = one.endsWith(".") ? one.substring(0, one.length() - 1) : one;
         Object[] values = {open, count};
@@ -65,7 +65,7 @@ public class FoldedHistory {
                 LocaleContextHolder.getLocale()));
     }
 
-    /** The same step of two projects is told twice, since each sentence names its own. */
+    /** The same step in two projects gives two lines, because each sentence names its project. */
     private static boolean same(Told one, Told other) {
         return one.entry().event().equals(CREATED)
                 && other.entry().event().equals(CREATED)

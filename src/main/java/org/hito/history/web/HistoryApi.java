@@ -18,7 +18,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The history of an initiative, oldest first. */
+/** The REST endpoints for an initiative's history, oldest first. */
 @RestController
 @RequestMapping("/api/initiatives/{id}/history")
 class HistoryApi {

@@ -27,8 +27,8 @@ import org.springframework.web.bind.annotation.PathVariable;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The history as a file, as far as its reader sees it and with the filter of its page; page by page, so that its length does not matter.
- * The first columns are for programs, those behind them have one fact each, in words.
+ * Exports an initiative's history as CSV or JSON, with the page's filter and limited to what the user may see. Reads page by
+ * page, so any length works. The first CSV columns are machine-readable; each later one has a single fact as readable text.
  */
 @Controller
 class HistoryExport {

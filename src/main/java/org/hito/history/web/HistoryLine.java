@@ -7,11 +7,11 @@ import org.hito.history.InitiativeHistory.Told;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An entry of a history as a line of a page.
+ * An audit entry as a line on a history page.
  *
- * @param who name of the person, or null for the system
- * @param path of the entry with all that belongs to it
- * @param others entries that say the same and follow at once, with their paths: a task that opened for several people
+ * @param who the person's name, or null for the system
+ * @param path the entry's detail page
+ * @param others identical entries that follow directly, such as those of a task that opened for several people
  */
 public record HistoryLine(
         HistoryEntry entry,
@@ -23,7 +23,7 @@ public record HistoryLine(
         @Nullable String path,
         List<Other> others) {
 
-    /** An entry that is told together with the one of the line. */
+    /** An entry that is combined into this line. */
     public record Other(long seq, String path) {}
 
     public static HistoryLine of(Told told, @Nullable String path) {

@@ -22,7 +22,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** The history of an initiative as a timeline, newest first, and each of its entries. */
+/** The pages of an initiative's history: the list, newest first, and the single entries. */
 @Controller
 @RequestMapping("/initiatives/{id}/history")
 class HistoryPages {
@@ -88,7 +88,7 @@ class HistoryPages {
                 history.entry(frame.id(), seq), frame.path() + "/history", frame.sight() == Sight.AUDIT, model);
     }
 
-    /** Whoever reads what was changed outside Hito is told so on the same page. */
+    /** Loads the warnings shown if the history was altered outside Hito. */
     private List<TrailAlarm> alarms(InitiativeFrame frame) {
         return checkpoints.alarms(AuditStream.initiative(frame.id()));
     }

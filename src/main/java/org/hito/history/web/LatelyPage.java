@@ -16,7 +16,7 @@ import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** What a team did, across its initiatives: by person, initiative and days. */
+/** The page of a team's recent activity across its initiatives, filtered by person, initiative and dates. */
 @Controller
 class LatelyPage {
 
@@ -30,7 +30,7 @@ class LatelyPage {
         this.calendar = calendar;
     }
 
-    /** A line of the page, and of which initiative it tells. */
+    /** A history line with the name of its initiative. */
     record Told(HistoryLine line, String initiative) {
 
         static Told of(Done it) {

@@ -11,12 +11,12 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 
-/** How the processes of an initiative hang together and where their tokens are. */
+/** The REST endpoints for the process tree of an initiative or project, with the active elements. */
 @RestController
 class ProcessApi {
 
     /**
-     * @param definition kebab id, of which {@code GET /api/models/{definitionId}} gives the model
+     * @param definition the kebab-case id; {@code GET /api/models/{definitionId}} returns the model
      * @param state ACTIVE, SUSPENDED, COMPLETED or CANCELLED
      */
     record ProcessJson(

@@ -12,7 +12,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** What the history of an initiative tells of one of its projects, oldest first. */
+/** The REST endpoint for the entries of an initiative's history that concern one project, oldest first. */
 @RestController
 class ProjectHistoryApi {
 

@@ -28,7 +28,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Lets pages that name an entry by its place say what it tells, as {@code @toldEntries}. */
+/** Lets templates show the summary and link of an audit entry, given its stream and number, as {@code @toldEntries}. */
 @Component
 public class ToldEntries {
 
@@ -36,8 +36,8 @@ public class ToldEntries {
     private static final Pattern PLACE = Pattern.compile("[^/]+/[0-9]{1,18}");
 
     /**
-     * @param words its sentence, or where and when it was written for who may not read it
-     * @param path of its page, or null for who may not read it
+     * @param words the entry's summary; if the user may not read it, only where and when it was written
+     * @param path the entry's page, or null if the user may not read it
      */
     public record Line(String words, @Nullable String path) {}
 
@@ -66,7 +66,11 @@ public class ToldEntries {
         this.messages = messages;
     }
 
-    /** @param place stream and number: {@code system/12}; null where there is no such entry, as in what somebody typed */
+    /**
+     * Returns null if there is no such entry, as can happen with typed input.
+     *
+     * @param place the stream and number, such as {@code system/12}
+     */
     public @Nullable Line of(String place) {
         if (!PLACE.matcher(place).matches()) {
             return null;
@@ -82,17 +86,17 @@ public class ToldEntries {
         return told == null ? new Line(place(entry), null) : new Line(told.sentence(), told.path());
     }
 
-    /** @param place in its history, in words */
+    /** @param place the entry's position in its history, as display text */
     public record Placed(String words, String path, String place) {}
 
-    /** What the trail tells of a thing, oldest first; for auditors, who read all of it. */
+    /** Returns the audit entries about a record, oldest first. Only for auditors, who may read all of them. */
     public List<Placed> about(UUID thing, String kind) {
         if (!people.current().has(Role.AUDITOR)) {
             return List.of();
         }
         Sought sought = new Sought(List.of(), null, Set.of(thing), Set.of(kind), Set.of(), null, null);
         Instant then = PastMoment.read();
-        // a day of the past is only read: its entries come as the page behind that moment
+        // with an as-of date, a cursor at that moment skips the later entries
         String after = then == null ? null : Cursor.of(then, "", 0L).encoded();
         List<Placed> found =
                 new ArrayList<>(search.page(sought, after, PageLimit.MAX).with(history::told).items().stream()
@@ -109,7 +113,7 @@ public class ToldEntries {
                 LocaleContextHolder.getLocale());
     }
 
-    /** As far as the reader sees the history that it is of. */
+    /** Describes the entry, limited to what the user may see of its history. */
     private @Nullable Told told(HistoryEntry entry) {
         if (people.current().has(Role.AUDITOR)) {
             return history.told(List.of(entry)).get(0);

@@ -12,15 +12,15 @@ import org.hito.platform.Sha256;
 import org.springframework.stereotype.Component;
 
 /**
- * Copies of Hito that write the histories. Whoever has the database can make one up, with a key of its own; only people know
- * which ones they run.
+ * Lists the Hito instances that have written to the audit log. Anyone with database access could add one with its own key,
+ * so only the operators can confirm which are genuine.
  */
 @Component("writingCopies")
 public class WritingCopies {
 
     private static final Duration NEWS = Duration.ofDays(30);
 
-    /** As many digits as tell it from others; a proof prints all of them. */
+    /** Enough digits to distinguish the keys. A proof prints all digits. */
     private static final int DIGITS = 12;
 
     private final Checkpoints checkpoints;
@@ -34,11 +34,11 @@ public class WritingCopies {
     }
 
     /**
-     * @param own whether it is the one that tells this
-     * @param key beginning of the SHA-256 of its public key
-     * @param since when it was first met
-     * @param seq the entry by which it was met
-     * @param path page of that entry
+     * @param own whether it is this instance
+     * @param key the start of the SHA-256 of its public key
+     * @param since when it was first seen
+     * @param seq the entry in which it was first seen
+     * @param path the page of that entry
      */
     public record Copy(boolean own, String key, Instant since, String history, long seq, String path) {}
 
@@ -46,7 +46,7 @@ public class WritingCopies {
         return told(checkpoints.signers());
     }
 
-    /** Others that nobody may have asked about yet. */
+    /** Returns the other instances that were first seen recently and may not have been checked yet. */
     public List<Copy> met() {
         Instant since = clock.instant().minus(NEWS);
         return told(checkpoints.signers().stream()
