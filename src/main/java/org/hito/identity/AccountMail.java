@@ -7,23 +7,23 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Letters by which people come in, with a secret in their link. Implemented where mails are written. */
+/** Sends account mails that contain a secret link. Implemented by the module that sends mail. */
 public interface AccountMail {
 
-    /** Whether mail leaves here at all; where it does not, somebody hands the link over. */
+    /** Whether this instance sends mail. If not, the link must be handed over manually. */
     boolean leaves();
 
     /** For each of these people whose account mail was rejected by the mail server: when the latest such mail was written. */
     Map<UUID, Instant> rejected(Collection<UUID> people);
 
     /**
-     * Writes a letter, in the transaction of what it tells.
+     * Queues a mail in the caller's transaction.
      *
-     * @param to a person with an address
-     * @param language which the person reads from now on, or null for the one that was chosen
-     * @param words beginning of its texts in i18n: {@code <words>.subject}, {@code <words>.lead}, {@code <words>.action}
-     * @param facts placeholders of the texts
-     * @param path of the page that it leads to
+     * @param to a person with an email address
+     * @param language the person's language from now on, or null to keep their choice
+     * @param words the prefix of its i18n keys: {@code <words>.subject}, {@code <words>.lead}, {@code <words>.action}
+     * @param facts the values of the texts' placeholders
+     * @param path the page that the mail links to
      */
     void write(UUID to, @Nullable Locale language, String words, Map<String, String> facts, String path);
 }

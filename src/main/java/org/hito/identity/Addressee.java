@@ -2,5 +2,5 @@ package org.hito.identity;
 
 import java.util.UUID;
 
-/** Somebody whom mail reaches. The address is for sending only: neither pages of others nor logs show it. */
+/** A mail recipient. The address is only for sending: it appears neither in logs nor on other users' pages. */
 public record Addressee(UUID id, String displayName, String email) {}

@@ -19,7 +19,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Lets an administrator in again, on the word of whoever controls the server. It runs without the application. */
+/** Restores an administrator's access at the request of the server's operator. It runs without the application. */
 public final class AdministratorReset {
 
     public static final String EVENT = "identity.administrator-reset";

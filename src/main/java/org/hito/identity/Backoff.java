@@ -3,18 +3,18 @@ package org.hito.identity;
 import java.time.Duration;
 
 /**
- * How long further tries wait after failures in a row: not at all below the threshold, then twice as long each time, never
- * longer than the limit, so that no stranger can lock somebody out for ever.
+ * The delay after consecutive failed sign-ins. There is none below the threshold; then it doubles with each failure, up to a
+ * limit, so that an attacker cannot lock a user out for ever.
  *
- * @param forget failures older than this count no more
+ * @param forget failures older than this are ignored
  */
 record Backoff(int threshold, Duration first, Duration limit, Duration forget) {
 
-    /** One name from one address. */
+    /** For one username from one IP address. */
     static final Backoff OF_NAME =
             new Backoff(5, Duration.ofSeconds(30), Duration.ofMinutes(15), Duration.ofMinutes(30));
 
-    /** Any names from one address: somebody trying a list. */
+    /** For all usernames from one IP address, against an attacker who tries a list. */
     static final Backoff OF_ADDRESS =
             new Backoff(60, Duration.ofSeconds(5), Duration.ofMinutes(1), Duration.ofMinutes(10));
 

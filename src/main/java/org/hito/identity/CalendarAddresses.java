@@ -16,13 +16,13 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Addresses at which the calendar of a phone reads the days of its person without signing in. Each person has one at most; it
- * opens nothing else, is shown once, and can be withdrawn.
+ * Manages the secret URLs at which calendar apps read a person's calendar feed without signing in. Each person has at most
+ * one. It gives access to nothing else, is shown once, and can be revoked.
  */
 @Component
 public class CalendarAddresses {
 
-    /** Whose it is, and the language in which they made it. */
+    /** The feed's owner, and the language in which they created it. */
     public record Holder(PersonView person, Locale language) {}
 
     private record Row(UUID person, String language) {}
@@ -41,7 +41,7 @@ public class CalendarAddresses {
         this.clock = clock;
     }
 
-    /** Takes the place of the one before. Gives the secret part of the address. */
+    /** Creates a URL that replaces the previous one, and returns its secret part. */
     @Transactional
     public String make(Locale language) {
         String secret = SecretToken.random();
@@ -71,7 +71,7 @@ public class CalendarAddresses {
         trail.record(TrailEntry.of(AuditStream.SYSTEM, "identity.calendar-address-withdrawn"));
     }
 
-    /** Since when the acting person has one. */
+    /** Returns when the current user created their URL, if they have one. */
     public Optional<Instant> since() {
         return jdbc.sql("SELECT created_at FROM calendar_address WHERE person = ?")
                 .param(currentActor.person())
@@ -79,7 +79,7 @@ public class CalendarAddresses {
                 .optional();
     }
 
-    /** Empty for any secret that is not good, and for whoever may come in no more. */
+    /** Returns empty if the secret is invalid or its owner may no longer sign in. */
     public Optional<Holder> holder(String secret) {
         return jdbc.sql("SELECT person, language FROM calendar_address WHERE hash = ?")
                 .param(SecretToken.hash(secret))

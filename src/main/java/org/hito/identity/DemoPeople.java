@@ -17,19 +17,19 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** The people of the demonstration, all invented. Made at the first start and left alone afterwards. */
+/** Creates the demo's fictional users at the first startup, and never changes them afterwards. */
 @Component
 @Profile(DemoProfile.NAME)
 @Order(Ordered.HIGHEST_PRECEDENCE + 100)
 public class DemoPeople implements ApplicationRunner {
 
-    /** Of {@code hito-demo}, which is no secret; hashing it anew would be half a second of the first start. */
+    /** The hash of the public password {@code hito-demo}. Computing it would add half a second to the first startup. */
     static final String PASSWORD_HASH = "$2a$11$8TZjpKPMgqpJuY1Ht108sukNP4n953.zLi2fJ4INq9wmMVz3OG/8K";
 
-    /** They had their roles before the first council of the demonstration met. */
+    /** Backdates their roles to before the demo's first council session. */
     public static final Duration BEFORE_THE_STORY = Duration.ofDays(2_600);
 
-    /** @param role the role in the product as a whole, or null for those who hold a seat or come for a firm */
+    /** @param role the global role, or null for seat holders and firm users */
     public record DemoPerson(String username, String displayName, @Nullable Role role) {}
 
     private static final List<DemoPerson> EVERYBODY = everybody();

@@ -4,7 +4,10 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.env.Profiles;
 import org.springframework.stereotype.Component;
 
-/** Whether the demonstration is on. Its people have a password that everybody knows, so elsewhere they never get in. */
+/**
+ * Reports whether the demo profile is active. Demo users have a public password, so they cannot sign in under any other
+ * profile.
+ */
 @Component
 public class DemoProfile {
 

@@ -5,14 +5,14 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.hito.platform.InvalidData;
 
-/** What was entered about a person is not accepted. */
+/** Thrown if the data entered for a person's account are invalid. */
 public class FieldsRefused extends InvalidData {
 
     FieldsRefused(List<Error> errors) {
         super(errors, "problem.fields-refused", errors.size());
     }
 
-    /** Who may have which roles together is a rule; the rest was mistyped. */
+    /** A forbidden combination of roles is a rule violation. All other errors are input mistakes. */
     @Override
     public boolean refuses() {
         return errors().stream().anyMatch(FieldsRefused::isByRule);

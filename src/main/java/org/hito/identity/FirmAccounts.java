@@ -11,8 +11,8 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Accounts of people of firms: without roles, for what is their firm's own. Who may open and close one is judged by whoever calls.
- * The trail knows them by the username, which is made of the name of the firm, so that a person can be forgotten.
+ * Opens and closes the accounts of firm users, which have no roles and see only their own firm. The caller checks the
+ * permission. The audit log identifies them by a username derived from the firm's name, so that the person can be erased.
  */
 @Component
 public class FirmAccounts {
@@ -63,7 +63,7 @@ public class FirmAccounts {
         return person.id;
     }
 
-    /** By which the person sets a password once; an account that was closed is open again. */
+    /** Creates a one-time link for setting a password. Reopens the account if it was closed. */
     @Transactional(propagation = Propagation.MANDATORY)
     public PasswordChange.Link link(UUID id) {
         Person person = person(id).orRefuse();
@@ -75,7 +75,7 @@ public class FirmAccounts {
         return passwords.link(id);
     }
 
-    /** Ends at once what goes on in its name. */
+    /** Closes the account, and ends its sessions and tokens at once. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void close(UUID id) {
         Person person = person(id);
@@ -89,7 +89,7 @@ public class FirmAccounts {
         }
     }
 
-    /** Who it was goes for good. */
+    /** Closes the account and permanently erases its personal data. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void forget(UUID id) {
         close(id);
@@ -101,7 +101,7 @@ public class FirmAccounts {
         people.forgetAccountsElsewhere(id);
     }
 
-    /** Whoever was invited by a link wants no account. */
+    /** Closes the account of a person who declines an invitation link. */
     @Transactional
     public void decline(String token) {
         PersonView person = passwords

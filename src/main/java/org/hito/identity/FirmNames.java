@@ -5,7 +5,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Whoever keeps the register of firms implements this, so that an account can be given to one of them. */
+/**
+ * Looks up firms, so that an account can be linked to one. Implemented by the module that owns the directory of
+ * organisations.
+ */
 public interface FirmNames {
 
     record Firm(UUID id, String name) {}

@@ -8,7 +8,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
-/** To which firm an administrator ties an account: one of the register, and only an account that does nothing else. */
+/**
+ * Resolves the firm to which an administrator links an account. The firm must be registered, and the account may have no
+ * roles or seats.
+ */
 @Component
 public class FirmOfPerson {
 
@@ -20,7 +23,7 @@ public class FirmOfPerson {
         this.firms = firms;
     }
 
-    /** The firm of somebody who sees its own things and nothing else. */
+    /** Returns the firm of a firm user, or null for other users. */
     public FirmNames.@Nullable Firm of(PersonView person) {
         UUID id = person.organisation();
         return id == null

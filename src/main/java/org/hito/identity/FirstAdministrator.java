@@ -24,8 +24,8 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * While a database has no people, whoever can read the token file becomes its first administrator, once. The demonstration
- * has its own people and never opens this door.
+ * While the database has no users, lets anyone who can read the token file create the first administrator, once. Never
+ * available in the demo, which has its own users.
  */
 @Component
 @Order(Ordered.HIGHEST_PRECEDENCE + 100)
@@ -126,7 +126,7 @@ public class FirstAdministrator implements ApplicationRunner {
         return person.view();
     }
 
-    /** Of two at once one waits for the other and then finds the door closed. */
+    /** Of two concurrent requests, one waits for the lock and then finds that an administrator exists. */
     private void insert(Person person) {
         jdbc.sql("SELECT pg_advisory_xact_lock(hashtext('identity.first-administrator'))")
                 .query((row, n) -> n)
@@ -147,7 +147,7 @@ public class FirstAdministrator implements ApplicationRunner {
         }
     }
 
-    /** The door is closed by the person in the database; a file that stays is removed at the next start. */
+    /** The user in the database is what disables this setup. A leftover file is removed at the next startup. */
     private void deleteToken() {
         try {
             token.delete();

@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.stereotype.Component;
 
-/** The file that lets its reader become the first administrator: readable by the owner of the process only. */
+/** The token file that lets its reader create the first administrator. Only the process's owner can read it. */
 @Component
 class FirstAdministratorToken {
 
@@ -25,7 +25,7 @@ class FirstAdministratorToken {
         return file;
     }
 
-    /** Appears whole and already closed to others, or not at all; one that is there is kept. */
+    /** Creates the file atomically, already with restricted permissions. An existing file is not replaced. */
     void write() throws IOException {
         if (Files.exists(file)) {
             return;
@@ -45,7 +45,7 @@ class FirstAdministratorToken {
         Files.deleteIfExists(file);
     }
 
-    /** Windows has no modes; there the file inherits the rights of the data folder. */
+    /** Windows has no POSIX permissions; there the file inherits those of the data folder. */
     private static FileAttribute<?>[] ownerOnly() {
         return FileSystems.getDefault().supportedFileAttributeViews().contains("posix")
                 ? new FileAttribute<?>[] {

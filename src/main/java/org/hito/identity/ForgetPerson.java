@@ -11,7 +11,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Takes away what an account says of its person. Its id stays, so that who did what can still be followed. Who may is asked by the caller. */
+/**
+ * Erases the personal data of an account. Its id remains, so that past actions can still be attributed. The caller checks
+ * the permission.
+ */
 @Component
 public class ForgetPerson {
 
@@ -46,7 +49,7 @@ public class ForgetPerson {
     /** @param email null for none */
     public record Known(String username, String displayName, @Nullable String email) {}
 
-    /** Of somebody whose data are still there. */
+    /** Returns empty if the person's data are already erased. */
     public Optional<Known> known(UUID id) {
         return people.findById(id)
                 .filter(it -> it.enabled
@@ -56,7 +59,7 @@ public class ForgetPerson {
                 .map(it -> new Known(it.username, it.displayName, it.email));
     }
 
-    /** @param name stands in the place of the person's from now on, or null if the name stays */
+    /** @param name replaces the person's name, or null to leave the name unchanged */
     @Transactional(propagation = Propagation.MANDATORY)
     public void forget(UUID id, @Nullable String name) {
         Person person = people.findById(id).orElseThrow();
@@ -75,7 +78,7 @@ public class ForgetPerson {
                 .params(PersonView.nameOfErased(id), id)
                 .update();
         dropWhatHangsOn(id);
-        // these entries are written after the person's words were looked for, so they must not have any
+        // these entries are written after the audit log was searched for personal data, so they must contain none
         Person forgotten = people.findById(id).orElseThrow();
         roles.forEach(role -> trail.record(PeopleRegister.taken(forgotten, role)));
         if (!closed) {
@@ -86,7 +89,7 @@ public class ForgetPerson {
         events.publishEvent(new PeopleRegister.AccessClosed(id));
     }
 
-    /** Keys, addresses, mails, choices: all that the tables themselves let go together with a person. */
+    /** Deletes the rows that the schema would delete together with a person: keys, addresses, mails and preferences. */
     private void dropWhatHangsOn(UUID id) {
         jdbc.sql(
                         """

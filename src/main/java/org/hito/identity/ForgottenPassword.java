@@ -16,15 +16,15 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Sends whoever forgot the password a link for another one. A stranger learns nothing from it: everybody is answered alike and as
- * fast, since the letter is written after the answer.
+ * Mails a reset link to a user who forgot their password. It does not reveal whether an account exists: the response and its
+ * timing are always the same, because the mail is written afterwards.
  */
 @Component
 public class ForgottenPassword {
 
     private static final Logger LOG = LoggerFactory.getLogger(ForgottenPassword.class);
 
-    /** Many a house shares one address; nobody shares it with more. */
+    /** The maximum number of accounts mailed per request. Several people may share one address, but not more than this. */
     private static final int MOST = 5;
 
     private static final int ASKED = 3;
@@ -51,12 +51,12 @@ public class ForgottenPassword {
         this.transaction = transaction;
     }
 
-    /** Whether a link comes by mail; otherwise somebody has to be asked. */
+    /** Whether the link can be mailed. Otherwise the user must ask an administrator. */
     public boolean byMail() {
         return mail.leaves();
     }
 
-    /** Names of administrators, who can make a link. */
+    /** Returns the names of some administrators, who can create a link. */
     public List<String> whomToAsk() {
         return people.having(Role.ADMINISTRATOR).stream()
                 .limit(ASKED)
@@ -65,10 +65,10 @@ public class ForgottenPassword {
     }
 
     /**
-     * @param typed username or mail address
+     * @param typed a username or mail address
      * @param to the page to open once the password is set
-     * @return done when letters are written, for whoever waits; failures are in the log
-     * @throws org.hito.platform.TooMany after too many tries
+     * @return completes when the mails are written; failures are only logged
+     * @throws org.hito.platform.TooMany after too many attempts
      */
     public CompletableFuture<Void> ask(String typed, String to, String address) {
         String who = typed.strip().toLowerCase(Locale.ROOT);

@@ -5,7 +5,7 @@ import java.util.Locale;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Makes a username of what somebody is called, with a number behind it where another has it already. */
+/** Derives a unique username from a name, appending a number if it is already taken. */
 @Component
 class FreeUsername {
 
@@ -20,9 +20,9 @@ class FreeUsername {
     }
 
     /**
-     * Two who come at once get names one after the other.
+     * Concurrent calls are serialised by a lock.
      *
-     * @param otherwise where nothing is left of the name
+     * @param otherwise the fallback if nothing usable is left of the name
      */
     String of(String name, String otherwise) {
         jdbc.sql("SELECT pg_advisory_xact_lock(hashtext('identity.usernames'))")

@@ -7,7 +7,10 @@ import org.hito.platform.ProblemException;
 import org.springframework.security.crypto.password.PasswordEncoder;
 import org.springframework.stereotype.Component;
 
-/** Asks for the password once more before an act that binds, throttled like a sign-in. Called where no transaction runs. */
+/**
+ * Verifies the current user's password again before a binding action, throttled like a sign-in. Call it outside a
+ * transaction.
+ */
 @Component
 public class FreshPassword {
 
@@ -34,7 +37,7 @@ public class FreshPassword {
     }
 
     /**
-     * Is it the password of the acting person? Somebody without a password here has none that could be right.
+     * Whether this is the current user's password. Always false for a user who has no password.
      *
      * @throws org.hito.platform.TooMany after too many failures
      * @throws FieldsRefused if the password is right, but was recently set through a mailed link
@@ -64,12 +67,12 @@ public class FreshPassword {
                 .isEmpty();
     }
 
-    /** Whether the acting person has a password at all. */
+    /** Whether the current user has a password. */
     public boolean exists() {
         return people.hasPassword(currentActor.person());
     }
 
-    /** How a wrong one is refused. */
+    /** Returns the error for a wrong password. */
     public ProblemException wrong() {
         return rules.check().refuse("password", "option").refused();
     }

@@ -10,7 +10,7 @@ import org.springframework.security.crypto.password.PasswordEncoder;
 @EnableConfigurationProperties(IdentitySettings.class)
 class IdentityBeans {
 
-    /** About a tenth of a second per try on the machines we know. */
+    /** Takes about a tenth of a second per attempt on the machines tested. */
     private static final int BCRYPT_ROUNDS = 11;
 
     @Bean

@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Sessions of a person, ended on every node by deleting their rows in the transaction that gives the reason. */
+/** Counts and ends a person's HTTP sessions. Deleting their rows in the caller's transaction ends them on all instances. */
 @Component
 class OpenSessions {
 
@@ -14,7 +14,7 @@ class OpenSessions {
         this.jdbc = jdbc;
     }
 
-    /** Sessions count by the real clock, as Spring Session does. */
+    /** Uses the real clock, as Spring Session does. */
     int count(String username) {
         return jdbc.sql(
                         "SELECT count(*) FROM spring_session WHERE principal_name = :username AND expiry_time > extract(epoch FROM now()) * 1000")

@@ -7,8 +7,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks the endpoints that people of firms reach, which show only their own firm and the directory
- * ({@link PersonView#organisation()}). For them nothing else exists, whatever a new endpoint forgets to ask.
+ * Marks the endpoints that firm users can reach, which show only their own firm and the directory
+ * ({@link PersonView#organisation()}). All other endpoints are closed to them, even if a new one forgets its access check.
  */
 @Documented
 @Target({ElementType.TYPE, ElementType.METHOD})

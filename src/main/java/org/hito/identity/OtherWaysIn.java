@@ -4,18 +4,18 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Ways to sign in by an account that people have elsewhere. There are none where no provider is set up. */
+/** Lists the ways to sign in with an external identity provider. There are none if no provider is configured. */
 public interface OtherWaysIn {
 
     /**
-     * @param name of the provider, as people know it
-     * @param path which leads there and back
+     * @param name the provider's display name
+     * @param path the path that redirects to the provider and back
      */
     record Way(String name, String path) {}
 
-    /** @param to page of ours to go to afterwards */
+    /** @param to the Hito page to open afterwards */
     List<Way> offered(String to);
 
-    /** How to end what goes on at the provider after somebody has signed out here; empty for a provider that is not known. */
+    /** Returns the link that signs the user out at the provider too; empty for an unknown provider. */
     Optional<Way> leaving(@Nullable String provider);
 }

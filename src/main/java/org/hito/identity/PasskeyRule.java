@@ -1,14 +1,14 @@
 package org.hito.identity;
 
-/** What a community decides about passkeys. Implemented where its decisions are kept. */
+/** The community's policy on passkeys. Implemented by the module that stores its settings. */
 public interface PasskeyRule {
 
     enum Use {
         /** Nobody is asked for one. */
         OFF,
-        /** Whoever wants one has one, and is asked for it. */
+        /** Passkeys are optional. Users who have one are asked for it. */
         OFFERED,
-        /** Whoever administers, audits, signs or chairs has to have one. */
+        /** Administrators, auditors, signers and chairs must have one. */
         DEMANDED
     }
 

@@ -20,8 +20,8 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Sets passwords: one's own, somebody's by an administrator, and by a link that is good once. Every change ends the
- * sessions and tokens that the old one had opened. Hashing is done before the transaction begins.
+ * Sets passwords: by the user, by an administrator, or through a one-time link. Every change ends the sessions and tokens
+ * opened with the old password. Hashing happens before the transaction begins.
  */
 @Component
 public class PasswordChange {
@@ -75,10 +75,10 @@ public class PasswordChange {
         this.tags = tags;
     }
 
-    /** A link for setting a password: whoever has its token may do so once. */
+    /** A one-time link for setting a password, usable by anyone who has its token. */
     public record Link(String token, Instant expiresAt) {
 
-        /** Of the page that it opens. */
+        /** Returns the path of the page that the link opens. */
         public String path() {
             return "/new-password?token=" + token;
         }
@@ -114,7 +114,7 @@ public class PasswordChange {
         set(person, fresh, null, "identity.password-set");
     }
 
-    /** A link that somebody hands over, or an invitation. The caller has checked the permission. */
+    /** Creates a link to be handed over or sent as an invitation. The caller has checked the permission. */
     Link link(UUID id) {
         Person person = person(id);
         // Administrators cannot end their own delay.
@@ -136,7 +136,7 @@ public class PasswordChange {
         return link;
     }
 
-    /** Whom the link is for, while it is good. */
+    /** Returns the person that a link is for, while it is valid. */
     public Optional<PersonView> ofLink(String token) {
         return jdbc.sql("SELECT person FROM password_link WHERE hash = :hash AND expires_at > :now")
                 .param("hash", SecretToken.hash(token))
@@ -161,9 +161,9 @@ public class PasswordChange {
     }
 
     /**
-     * By somebody who has shown to be that person; the caller has judged it.
+     * Sets the password of a person whose identity the caller has verified.
      *
-     * @param also done in the same transaction
+     * @param also runs in the same transaction
      */
     public void chosen(UUID id, String fresh, Runnable also) {
         choose(id, fresh, null, also);

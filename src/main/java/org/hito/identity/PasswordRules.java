@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What a password must not be. Length counts, odd characters do not; what everybody tries first is refused. */
+/** The password policy. It requires a minimum length but no special characters, and rejects common passwords. */
 final class PasswordRules {
 
     static final int SHORTEST = 10;
@@ -19,7 +19,7 @@ final class PasswordRules {
 
     private static final Set<String> WORST = worst();
 
-    /** @param code of the refused field, with a sentence {@code identity.refused.password.<code>} */
+    /** @param code the error code, with the message {@code identity.refused.password.<code>} */
     record Objection(String code, Object... args) {}
 
     private PasswordRules() {}

@@ -8,7 +8,7 @@ import java.util.UUID;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 
-/** The people, for other modules. Service accounts are found only by id, so nobody can choose one in place of a person. */
+/** Looks up users, for other modules. Service accounts are found only by id, so nobody can choose one in place of a person. */
 public interface People {
 
     Optional<PersonView> find(UUID id);
@@ -18,16 +18,16 @@ public interface People {
     /** People who have the role and may sign in, by display name. */
     List<PersonView> having(Role role);
 
-    /** Everybody who works here and may sign in, by display name; people of firms see their own firm and do nothing here. */
+    /** Returns all users who may sign in, sorted by display name. Excludes firm users, who see only their own firm. */
     List<PersonView> enabled();
 
     /** By id; unknown ids are left out. */
     Map<UUID, PersonView> all(Collection<UUID> ids);
 
-    /** Where mail reaches those of them who may sign in and have an address; the others are left out. */
+    /** Returns the mail recipients among these people: those who may sign in and have an address. */
     Map<UUID, Addressee> addressees(Collection<UUID> ids);
 
-    /** The person that is acting; refuses where nobody is signed in. */
+    /** Returns the current user. Throws if nobody is signed in. */
     PersonView current();
 
     /** Granted if the current user has the role. */

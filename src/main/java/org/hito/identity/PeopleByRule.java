@@ -16,7 +16,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Opens accounts and gives and takes roles as rules of the installation say, without an administrator. */
+/** Creates accounts, and grants and revokes roles, according to the installation's rules and without an administrator. */
 @Component
 public class PeopleByRule {
 
@@ -57,10 +57,10 @@ public class PeopleByRule {
     }
 
     /**
-     * The person has no password and no roles yet.
+     * Creates an account without a password or roles.
      *
-     * @param wished what the username is made of; a name that somebody has gets a number
-     * @param email left out where it is none
+     * @param wished the basis of the username; a number is appended if it is taken
+     * @param email ignored if it is invalid
      */
     @Transactional(propagation = Propagation.MANDATORY)
     public PersonView open(String wished, String displayName, @Nullable String email) {
@@ -82,11 +82,11 @@ public class PeopleByRule {
     }
 
     /**
-     * Roles follow the rules; what an administrator gave or took is left as it is.
+     * Updates the roles that come from rules. Roles that an administrator granted or revoked are not changed.
      *
-     * @param before roles that rules gave until now, each with its rule
-     * @param now roles that rules give, each with its rule
-     * @return roles that the person has by a rule from now on
+     * @param before the roles that rules granted until now, each with its rule
+     * @param now the roles that rules grant now, each with its rule
+     * @return the roles that the person now has through a rule
      */
     @Transactional(propagation = Propagation.MANDATORY)
     public Map<Role, String> follow(UUID id, Map<Role, String> before, Map<Role, String> now) {
@@ -116,7 +116,7 @@ public class PeopleByRule {
         return held;
     }
 
-    /** Whether the person gets in without any account elsewhere. */
+    /** Whether the person can sign in without an external account. */
     public boolean hasPassword(UUID id) {
         return people.findById(id).filter(it -> it.passwordHash != null).isPresent();
     }

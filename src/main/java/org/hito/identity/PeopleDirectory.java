@@ -29,7 +29,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** The people as administrators and auditors see them, also as of a day: by the names of today, with the access of that day. */
+/** Lists users for administrators and auditors. With an as-of date it shows today's names and the access rights of that date. */
 @Component
 public class PeopleDirectory {
 
@@ -94,7 +94,7 @@ public class PeopleDirectory {
             FirmNames.@Nullable Firm firm,
             boolean serviceAccount) {
 
-        /** The word that texts about it begin with. */
+        /** Returns the account's access state, which is the prefix of its message keys. */
         public String access() {
             if (!enabled) {
                 return "closed";
@@ -102,7 +102,7 @@ public class PeopleDirectory {
             return hasPassword ? "open" : hasAccountElsewhere ? "elsewhere" : "waiting";
         }
 
-        /** Whether nothing of it can be changed any more. */
+        /** Whether the account was erased, so that it can no longer be changed. */
         public boolean erased() {
             return new PersonView(
                             id, username, displayName, roles, enabled, firm == null ? null : firm.id(), serviceAccount)
@@ -130,7 +130,7 @@ public class PeopleDirectory {
 
     public record WithSeats(Listed person, List<SeatsOfPerson.HeldSeat> seats) {}
 
-    /** Of a day of the past nothing is known of sessions and tokens; signing in stands in the history. */
+    /** Sessions and tokens are unknown for an as-of date. Past sign-ins are in the audit log. */
     public record Detail(Listed person, List<SeatsOfPerson.HeldSeat> seats, int sessions, List<Tokens.Listed> tokens) {}
 
     /** @param text part of a name, username or e-mail, or null */
@@ -172,8 +172,8 @@ public class PeopleDirectory {
     }
 
     /**
-     * Whoever somebody means who types a name: with or without accents and capitals, in any order. Where nobody has these words
-     * as names, whoever has a name with them in it. It says nothing of these people, so anybody may ask.
+     * Finds the ids of the people that a typed name refers to, ignoring accents, case and word order. Falls back to partial
+     * matches if no whole words match. It reveals nothing else about them, so it needs no permission.
      */
     public Set<UUID> meant(String typed) {
         String[] words = Arrays.stream(NO_WORD.split(SearchWords.plain(typed)))

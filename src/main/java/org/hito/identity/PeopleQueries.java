@@ -96,7 +96,7 @@ class PeopleQueries {
                 .list();
     }
 
-    /** Whoever holds a token that is still good, and may sign in. */
+    /** Finds the holder of a valid token, if they may sign in. */
     Optional<TokenHolder> byToken(byte[] hash, Instant now) {
         return jdbc.sql(
                         """
@@ -134,7 +134,7 @@ class PeopleQueries {
     static PersonView view(ResultSet row, int n) throws SQLException {
         String[] roles = (String[]) row.getArray("roles").getArray();
         Set<Role> given = EnumSet.noneOf(Role.class);
-        // one that somebody else has written there gives no right, and keeps nobody from being named
+        // an unknown role, written by another program, grants nothing and must not prevent loading the person
         Arrays.stream(roles)
                 .flatMap(it -> StoredWord.known(Role.class, it).stream())
                 .forEach(given::add);

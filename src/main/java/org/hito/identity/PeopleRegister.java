@@ -63,7 +63,7 @@ public class PeopleRegister {
         this.seats = seats;
     }
 
-    /** Somebody can sign in no more. Published in the transaction that closes the account. */
+    /** Published when a person can no longer sign in, in the transaction that closes the account. */
     public record AccessClosed(UUID person) {}
 
     /** Published when a person gains or loses a role. */
@@ -72,7 +72,7 @@ public class PeopleRegister {
     /** Published when a person's email address changes. Links that were sent to the old address must stop working. */
     public record AddressChanged(UUID person) {}
 
-    /** @param firm tax id or name of the one whose own things the person sees, and nothing else; else null */
+    /** @param firm for a firm user, the firm's tax id or name; otherwise null */
     public record NewPerson(
             String username, String displayName, @Nullable String email, Set<Role> roles, @Nullable String firm) {
 
@@ -81,7 +81,7 @@ public class PeopleRegister {
         }
     }
 
-    /** What is null stays as it is; an empty e-mail removes it, an empty firm too. */
+    /** Null components stay unchanged. An empty email or firm removes it. */
     public record Change(
             @Nullable String displayName,
             @Nullable String email,
@@ -89,7 +89,10 @@ public class PeopleRegister {
             @Nullable Boolean enabled,
             @Nullable String firm) {}
 
-    /** The person has no password yet and comes in by a link; who is added to the demonstration belongs to it. */
+    /**
+     * Creates an account without a password, which the person sets through a link. An account added in the demo is a demo
+     * account.
+     */
     @Transactional
     public UUID add(NewPerson asked) {
         String username = asked.username.strip().toLowerCase(Locale.ROOT);
@@ -211,7 +214,10 @@ public class PeopleRegister {
         after.stream().filter(it -> !before.contains(it)).forEach(person::give);
     }
 
-    /** Whoever loses something is signed out everywhere, so that nothing goes on in the old role. */
+    /**
+     * Logs the changes to roles and access. A person who loses any is signed out everywhere, so that no session keeps the
+     * old role.
+     */
     private void told(Person person, Set<Role> before, boolean wasEnabled) {
         Set<Role> after = person.roles();
         for (Role role : EnumSet.allOf(Role.class)) {
@@ -241,7 +247,7 @@ public class PeopleRegister {
         }
     }
 
-    /** Two administrators taking the role from each other at once are put in order by the lock. */
+    /** The lock serialises two administrators who revoke each other's role at the same time. */
     boolean administeredWithout(@Nullable UUID person) {
         jdbc.sql("SELECT pg_advisory_xact_lock(hashtext('identity.administrators'))")
                 .query((row, n) -> n)
@@ -264,7 +270,7 @@ public class PeopleRegister {
         return entry("identity.role-taken", person).with("role", role.name());
     }
 
-    /** With all by which the trail knows from now on who it is. */
+    /** Builds the entry for a new account, with all the data that identify it in the audit log. */
     static TrailEntry added(String event, Person person) {
         TrailEntry entry = ofFirm(entry(event, person).with("username", person.username), person);
         return person.organisation == null ? entry.with(PersonRecords.EMAIL, person.email) : entry;
@@ -279,7 +285,7 @@ public class PeopleRegister {
         return entry.with("organisation", Objects.toString(person.organisation, null));
     }
 
-    /** Whoever is of a firm can be forgotten, and stands in the trail by username. */
+    /** Firm users are logged by username only, so that they can be erased. */
     static TrailEntry entry(String event, Person person) {
         return TrailEntry.of(AuditStream.SYSTEM, event)
                 .with("person", person.id.toString())

@@ -14,7 +14,7 @@ import org.springframework.data.annotation.Version;
 import org.springframework.data.relational.core.mapping.MappedCollection;
 import org.springframework.data.relational.core.mapping.Table;
 
-/** Somebody who may sign in. A person without a password cannot do so by password. */
+/** A user account. A person without a password cannot sign in by password. */
 @Table("person")
 class Person {
 
@@ -36,7 +36,7 @@ class Person {
 
     boolean enabled;
 
-    /** Of which the person sees what is its own, and nothing else. */
+    /** For a firm user, the only firm whose data they see. */
     @Nullable
     UUID organisation;
 

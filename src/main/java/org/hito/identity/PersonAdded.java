@@ -2,5 +2,5 @@ package org.hito.identity;
 
 import java.util.UUID;
 
-/** Somebody has an account from now on. Published in the transaction that makes it. */
+/** Published when an account is created, in the same transaction. */
 public record PersonAdded(UUID person) {}

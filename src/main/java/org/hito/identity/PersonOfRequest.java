@@ -13,8 +13,8 @@ import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.context.request.ServletRequestAttributes;
 
 /**
- * Remembers a person for the rest of the request, so that it is read once, and who is named in it; nothing is remembered outside of
- * requests.
+ * Caches people for the current request, so that each is read once, and tracks whose names it shows. Does nothing outside a
+ * request.
  */
 @Component
 class PersonOfRequest {
@@ -51,7 +51,7 @@ class PersonOfRequest {
         }
     }
 
-    /** Somebody asks what they are called. */
+    /** Records that these people's names were looked up. */
     void name(Collection<UUID> people) {
         RequestAttributes request = RequestContextHolder.getRequestAttributes();
         if (request != null) {
@@ -61,7 +61,7 @@ class PersonOfRequest {
         }
     }
 
-    /** Whom this page names until now, by id, if it is the one that is looked at and tells of one thing. */
+    /** Returns the ids of the people named so far, if this is the requested page and it supports an as-of date. */
     Set<String> namedOn(String page) {
         return RequestContextHolder.getRequestAttributes() instanceof ServletRequestAttributes request
                         && asOf.isAsOf(page)

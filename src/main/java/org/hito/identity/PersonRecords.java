@@ -54,7 +54,7 @@ class PersonRecords implements RecordDeclaration, EarlierFacts {
     private static final Set<String> MOVED = Set.of(
             "identity.role-given", "identity.role-given-by-rule", "identity.role-taken", "identity.role-taken-by-rule");
 
-    /** Those by which somebody gets a name; others only repeat what the table said by then. */
+    /** The events that set a person's name. Others only repeat the name stored at the time. */
     private static final Set<String> NAMED = Set.of(
             SERVICE_CREATED,
             "identity.person-added",
@@ -76,7 +76,7 @@ class PersonRecords implements RecordDeclaration, EarlierFacts {
 
     private static final String IN_ACCOUNT = "SELECT id AS person, enabled::text AS enabled FROM person";
 
-    /** As pages show it, also of earlier days: only where that is something else. */
+    /** The access as pages show it, including for earlier dates. Selects only rows that differ from the account. */
     private static final String ON_A_DAY =
             """
             SELECT p.id AS person, a.enabled::text AS enabled FROM person p LEFT JOIN person_access a ON a.person = p.id
@@ -155,9 +155,9 @@ class PersonRecords implements RecordDeclaration, EarlierFacts {
 
     private List<Comparison> comparisons() {
         Comparison roles = roles(false);
-        // had before the trail told of each: nothing is known of them until it does
+        // roles granted before grants were logged cannot be checked until their entries are written
         Comparison early = roles(true).since(ROLE);
-        // people are told of by the names of today, also on earlier days
+        // pages show today's names even for an as-of date
         return PastMoment.read() == null
                 ? List.of(roles, early, listed(), names(), accounts(), addresses(), open(IN_ACCOUNT), open(ON_A_DAY))
                 : List.of(roles, early);
@@ -174,7 +174,7 @@ class PersonRecords implements RecordDeclaration, EarlierFacts {
                 (event, role) -> GIVEN.contains(event) ? role : null);
     }
 
-    /** Whoever adds to that list could hide a role that nobody gave. */
+    /** Checks the list of unlogged early roles, because an added row could hide a role that nobody granted. */
     private Comparison listed() {
         return new Comparison(
                 ROLE,
@@ -185,7 +185,7 @@ class PersonRecords implements RecordDeclaration, EarlierFacts {
                 () -> rows(jdbc.sql("SELECT person AS id, role, role AS held FROM person_role_untold")));
     }
 
-    /** Whoever is of a firm stands in the trail by username. */
+    /** Firm users appear in the audit log by username. */
     private Comparison names() {
         return new Comparison(
                         PERSON,
@@ -266,7 +266,7 @@ class PersonRecords implements RecordDeclaration, EarlierFacts {
                 .list();
     }
 
-    /** @param where it is told whether they can sign in */
+    /** @param where the query that reports whether each person can sign in */
     private Comparison open(String where) {
         Set<String> events = new HashSet<>(OPENED);
         events.remove(ERASED);
@@ -282,7 +282,7 @@ class PersonRecords implements RecordDeclaration, EarlierFacts {
                 .since("enabled");
     }
 
-    /** An entry of whose name something was erased says no more what stands in the table. */
+    /** An entry whose name was partly erased can no longer be compared with the table. */
     private static final class Names implements Reading {
 
         @Override
@@ -290,7 +290,7 @@ class PersonRecords implements RecordDeclaration, EarlierFacts {
             return event.equals(ERASED) ? null : ErasedWords.areMarkedIn(name) ? UNTOLD : name;
         }
 
-        /** Whoever took part in decisions keeps it, whatever else was erased. */
+        /** A person who took part in decisions keeps their name, whatever else was erased. */
         @Override
         public String called(String field, String event, Map<String, @Nullable Object> data) {
             if (event.equals(ERASED)) {
@@ -310,7 +310,7 @@ class PersonRecords implements RecordDeclaration, EarlierFacts {
                 .or(() -> named(page));
     }
 
-    /** Whatever names people tells that one of them is called otherwise. */
+    /** Warns on any page that names a person whose name differs from the audit log. */
     private Optional<Summary> named(String page) {
         Set<String> named = PastMoment.read() == null ? request.namedOn(page) : Set.of();
         return named.isEmpty()
@@ -321,7 +321,7 @@ class PersonRecords implements RecordDeclaration, EarlierFacts {
                         it -> named.contains(it.ids().getOrDefault(PERSON, ""))));
     }
 
-    /** Roles that were given before the trail told of each. */
+    /** Builds the entries for roles that were granted before grants were logged. */
     @Override
     public List<TrailEntry> entries() {
         return jdbc.sql(
@@ -337,9 +337,10 @@ class PersonRecords implements RecordDeclaration, EarlierFacts {
     }
 
     /**
-     * Of everybody each role, had or not. Whose data were erased may have lost all before the trail told of each.
+     * Returns a row for each person and role, held or not. An erased person may have lost all roles before changes were
+     * logged.
      *
-     * @param early those that are listed as given before the trail told of each, or the others
+     * @param early true for the roles listed as granted before grants were logged, false for the others
      */
     private List<Row> held(boolean early) {
         return rows(jdbc.sql(

@@ -18,7 +18,7 @@ interface PersonRepository extends ListCrudRepository<Person, UUID> {
             """)
     List<Person> findEnabledByRole(String role);
 
-    /** What a provider calls the person, most often by a mail address. */
+    /** Deletes the person's external identities, which are usually mail addresses. */
     @Modifying
     @Query("DELETE FROM person_account WHERE person = :person")
     void forgetAccountsElsewhere(UUID person);

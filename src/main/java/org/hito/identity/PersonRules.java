@@ -11,7 +11,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** What is accepted about a person. */
+/** Validates the data of a person's account. */
 @Component
 public class PersonRules {
 
@@ -30,7 +30,7 @@ public class PersonRules {
         return new Check();
     }
 
-    /** Collects all that is wrong, to be told at once. */
+    /** Collects all errors, so that they are reported together. */
     public final class Check {
 
         private final List<InvalidData.Error> errors = new ArrayList<>();
@@ -66,7 +66,7 @@ public class PersonRules {
                     : refuse("email", "pattern");
         }
 
-        /** An auditor verifies what others do, and so does nothing else. */
+        /** An auditor verifies what others do, and so may have no other role. */
         public Check roles(Set<Role> roles) {
             return roles.contains(Role.AUDITOR) && roles.size() > 1 ? refuse("roles", "option") : this;
         }
@@ -93,7 +93,7 @@ public class PersonRules {
             }
         }
 
-        /** What is wrong so far. */
+        /** Returns the errors found so far. */
         public List<InvalidData.Error> errors() {
             return List.copyOf(errors);
         }

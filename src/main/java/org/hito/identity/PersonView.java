@@ -7,9 +7,9 @@ import org.hito.platform.Permission;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A person as other modules see it.
+ * A person, as exposed to other modules.
  *
- * @param organisation the firm of which the person sees what is its own, and nothing else; null for everybody who works here
+ * @param organisation for a firm's account, the only firm whose data it can see; null for all other people
  * @param service whether this is the account of another system
  */
 public record PersonView(
@@ -35,12 +35,18 @@ public record PersonView(
         return Permission.granted().unless(service, () -> new NotAllowed("problem.service-account-is-no-person"));
     }
 
-    /** Whether the data were erased: then the account is closed for good, or what the person did would be told of somebody else. */
+    /**
+     * Whether the person's data were erased. Such an account stays closed, or its past actions would be attributed to
+     * another person.
+     */
     public boolean erased() {
         return !enabled && (username.equals(nameOfErased(id)) || organisation != null && username.equals(displayName));
     }
 
-    /** Stands in the place of the username. People of firms keep theirs, which is that of the firm, and are called by it. */
+    /**
+     * The username of an erased person. Firm accounts keep their username, which is the firm's, and use it as their display
+     * name.
+     */
     static String nameOfErased(UUID id) {
         return "erased-" + id.toString().substring(0, 8);
     }

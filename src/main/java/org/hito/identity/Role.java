@@ -1,6 +1,6 @@
 package org.hito.identity;
 
-/** What a person may be in the product as a whole; seats of bodies and teams of initiatives come on top. */
+/** A person's application-wide roles. Seats in bodies and places in teams grant further permissions. */
 public enum Role {
     DIRECTOR,
     PROFESSIONAL,

@@ -9,17 +9,18 @@ import java.util.UUID;
 public interface SeatsOfPerson {
 
     /**
-     * @param position e.g. {@code CHAIR}, {@code MEMBER}; {@code SUBSTITUTE} of whoever votes for a holder and chairs nothing
+     * @param position e.g. {@code CHAIR}, {@code MEMBER}; {@code SUBSTITUTE} for a person who votes instead of a holder and
+     *     never chairs
      * @param kind kind of body, e.g. {@code PROMOTER_COUNCIL}
      */
     record HeldSeat(UUID seat, UUID body, String bodyName, String kind, String position) {}
 
-    /** Today, also while the past is read: what somebody may do follows from them. */
+    /** The seats held today, even if the request has an as-of date, because permissions depend on them. */
     List<HeldSeat> seatsOf(UUID person);
 
-    /** On the day that is read, for pages that tell of the person. */
+    /** The seats held on the as-of date, for display. */
     List<HeldSeat> seatsThen(UUID person);
 
-    /** The same of many people; whoever has none is left out. */
+    /** The same for several people. People without a seat are omitted. */
     Map<UUID, List<HeldSeat>> seatsThen(Collection<UUID> people);
 }

@@ -4,21 +4,21 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Seats and places that somebody can be given together with an account, told by the module that owns them. */
+/** Vacant seats and team places that can be assigned with a new account. The module that owns them implements this. */
 public interface SeatsToFill {
 
     /**
-     * @param body or initiative that it belongs to
-     * @param position key of its words
-     * @param needs role that whoever takes it gets with it, or null
+     * @param body the body or initiative that the seat belongs to
+     * @param position the message key of the position
+     * @param needs the role that the holder gets with the seat, or null
      */
     record VacantSeat(UUID id, String body, String position, String institution, @Nullable Role needs) {}
 
     List<VacantSeat> vacant();
 
-    /** Nothing happens for one that belongs elsewhere. */
+    /** Assigns the seat. Does nothing if it belongs to another module. */
     void give(UUID seat, UUID person);
 
-    /** Whoever was invited will not come. */
+    /** Frees the seats of an invited person who will not join. */
     void vacate(UUID person);
 }

@@ -2,10 +2,10 @@ package org.hito.identity;
 
 import java.util.UUID;
 
-/** What some people show besides their password before they are in. */
+/** A second authentication factor that some people need besides their password. */
 public interface SecondFactor {
 
-    /** @param reachable whether the browser can show it on this connection: only by https, or on the machine itself */
+    /** @param reachable whether the browser can present the factor on this connection: only over HTTPS or on localhost */
     boolean askedOf(PersonView person, boolean reachable);
 
     boolean has(UUID person);

@@ -6,7 +6,7 @@ import java.security.SecureRandom;
 import java.util.Base64;
 import org.hito.platform.Sha256;
 
-/** 256 random bits as text, and the hash under which they are kept: enough entropy that no slow hash is needed. */
+/** Generates 256-bit random tokens and hashes them for storage. Their entropy makes a slow hash unnecessary. */
 public final class SecretToken {
 
     private static final int BYTES = 32;
@@ -24,7 +24,7 @@ public final class SecretToken {
         return Sha256.digest().digest(token.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Compares without telling by its time how much was right. */
+    /** Compares in constant time. */
     static boolean same(String one, String other) {
         return MessageDigest.isEqual(hash(one), hash(other));
     }

@@ -13,16 +13,16 @@ import org.springframework.security.crypto.password.PasswordEncoder;
 import org.springframework.stereotype.Component;
 
 /**
- * Tells who somebody is by name and password. Unknown people, people without a password and wrong passwords take the same
- * work and get the same answer; no connection to the database is held while a password is hashed.
+ * Authenticates people by username and password. An unknown user, a user without a password and a wrong password cost the
+ * same work and get the same response. No database connection is held during hashing.
  */
 @Component
 public class SignIn {
 
-    /** BCrypt reads no more bytes; a longer password never was one. */
+    /** BCrypt's limit in bytes. No valid password is longer. */
     static final int LONGEST = 72;
 
-    /** Of a password that nobody has: comparing with it is as much work as with a real one. */
+    /** The hash of an unknown password. Checking it takes as long as checking a real one. */
     static final String NOBODYS_HASH = "$2a$11$Cuvfwr4iA5KSS/uyqA5l/e2yXOQui6iDAUtojMjnFO/fgGeZFUlqC";
 
     private final JdbcClient jdbc;
@@ -51,13 +51,13 @@ public class SignIn {
     }
 
     /**
-     * @param typedName username, or a mail address that one person alone has
+     * @param typedName a username, or a mail address that only one person has
      * @throws TooMany after too many failures
      */
     public Optional<PersonView> byPassword(String typedName, String password, String address) {
         String typed = typedName.strip().toLowerCase(Locale.ROOT);
         Optional<Credentials> known = credentials(typed);
-        // whoever guesses by name and by address has as many tries as anybody
+        // Attempts by username and by mail address share one counter.
         String username = known.map(Credentials::username).orElse(typed);
         Optional<SignInThrottle.Refusal> refusal = throttle.tryOnce(username, address);
         if (refusal.isPresent()) {
@@ -78,24 +78,24 @@ public class SignIn {
         return person;
     }
 
-    /** In the demonstration everybody may be anybody. */
+    /** In demo mode, anyone may sign in as any demo person. */
     public PersonView asDemoPerson(String username) {
         return people.byUsername(username)
                 .filter(it -> demo.on() && it.enabled() && isDemo(it.id()))
                 .orElseThrow(() -> new NotFound("problem.not-found"));
     }
 
-    /** A session begins. */
+    /** Writes the audit entry for a sign-in. */
     public void began(PersonView person) {
         currentActor.as(Actor.person(person.id()), () -> trail.signedIn(person.id()));
     }
 
-    /** The same for somebody whom a provider has told apart. */
+    /** Writes the audit entry for a sign-in through an identity provider. */
     public void began(PersonView person, String provider) {
         currentActor.as(Actor.person(person.id()), () -> trail.signedInBy(person.id(), provider));
     }
 
-    /** Somebody came back from a provider with what nobody can trust. */
+    /** Records a failed sign-in: the identity provider's response could not be trusted. */
     public void failedElsewhere(String address) {
         trail.failed(null, address);
     }

@@ -13,8 +13,9 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Counts tries per name and address and per address, in the database so that all nodes count together. A try is counted
- * before it is looked at, so that a thousand at once are a thousand, and taken back when it succeeds.
+ * Limits sign-in attempts per username and IP address, and per IP address. The counters are in the database, so all
+ * instances share them. An attempt is counted before it is checked, so concurrent attempts all count, and is subtracted if
+ * it succeeds.
  */
 @Component
 class SignInThrottle {
@@ -29,10 +30,10 @@ class SignInThrottle {
         this.clock = clock;
     }
 
-    /** @param first whether nobody was refused before in this wait, so that a flood is on record once and not a thousand times */
+    /** @param first whether this is the first rejection of the waiting period, so that a flood is logged only once */
     record Refusal(TooMany problem, boolean first) {}
 
-    /** Refuses while the caller has to wait, otherwise counts the try. */
+    /** Counts the attempt, or throws if the caller must wait. */
     @Transactional
     public void enter(String name, String address) {
         tryOnce(name, address).ifPresent(it -> {
@@ -40,7 +41,7 @@ class SignInThrottle {
         });
     }
 
-    /** How long the caller has to wait; nothing to wait for means that the try has been counted. */
+    /** Returns a rejection with the time to wait, or counts the attempt and returns empty. */
     @Transactional
     public Optional<Refusal> tryOnce(String name, String address) {
         Instant now = clock.instant();

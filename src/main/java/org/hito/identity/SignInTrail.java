@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Comings and goings on record. What a stranger typed as a name is not kept: it may be a password. */
+/** Writes the audit entries for sign-ins and sign-outs. An unknown username is not stored, because it may be a password. */
 @Component
 class SignInTrail {
 

@@ -3,5 +3,5 @@ package org.hito.identity;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** A person known by a token of the API. */
+/** The person whom an API token authenticates. */
 public record TokenHolder(PersonView person, TokenGrant grant, @Nullable Instant lastUsed) {}

@@ -9,7 +9,7 @@ import java.util.UUID;
 import org.hito.command.ExtraKeys;
 import org.jspecify.annotations.Nullable;
 
-/** What a user asks of a new token. Every field is optional. */
+/** The requested properties of a new token. Every field is optional. */
 public record TokenRequest(
         @Schema(description = "What the token is for", example = "Power BI") @Nullable String name,
         @Schema(

@@ -25,11 +25,11 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Tokens of the API. A token is shown once, when it is made. */
+/** Creates, finds and revokes API tokens. A token is shown only once, when it is created. */
 @Component
 public class Tokens {
 
-    /** A use is noted once in this time, so that reading does not write. */
+    /** The last use is stored at most once in this interval, so that read requests rarely write. */
     private static final Duration NOTED_EVERY = Duration.ofHours(1);
 
     private static final String VALID =
@@ -143,7 +143,7 @@ public class Tokens {
         });
     }
 
-    /** Whoever the token belongs to, remembered for the rest of the request; empty for any token that is not good. */
+    /** Finds the token's owner and caches them for the request. Empty if the token is not valid. */
     public Optional<TokenHolder> holder(String token) {
         Optional<TokenHolder> holder = people.byToken(SecretToken.hash(token), clock.instant());
         holder.ifPresent(it -> {
@@ -214,7 +214,7 @@ public class Tokens {
         trail.record(entry(TokenRecords.REVOKED, token));
     }
 
-    /** All tokens of a person, where its password changes or it may come in no more. */
+    /** Revokes all of a person's tokens, after a password change or when the account is disabled. */
     void revokeAll(UUID person) {
         delete("person = ?", person);
     }

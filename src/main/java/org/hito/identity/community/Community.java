@@ -19,7 +19,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** The settings of the community: administrators see and change them, auditors see them. */
+/** Reads the community's settings and their history, for administrators and auditors. */
 @Component
 public class Community {
 
@@ -45,7 +45,7 @@ public class Community {
     }
 
     /**
-     * @param configured what holds while nobody has decided here
+     * @param configured the default, which applies until the setting is changed
      * @param by who changed it last; null if nobody has, or if an upgrade stored the value
      * @param section the heading under which the settings page shows it
      * @param needsReasons whether the settings page asks for the reasons of a change
@@ -64,7 +64,7 @@ public class Community {
             boolean needsReasons,
             @Nullable String note) {}
 
-    /** Somebody decided something, as the trail tells. */
+    /** A change of a setting, read from the audit log. */
     public record SettingDecided(Instant at, @Nullable String by, String setting, String before, String after) {}
 
     public List<Settled> settled() {

@@ -7,19 +7,16 @@ import org.hito.platform.BadInput;
 import org.hito.platform.Permission;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One thing that a community decides about itself, published as a bean by the module that follows it. Beans are listed by their
- * {@code @Order}.
- */
+/** One setting of the community. The module that uses it declares it as a bean. Settings are listed by their {@code @Order}. */
 public interface CommunitySetting {
 
     /**
-     * @param value a constant, whose text is {@code SettingValue.<value>}, or the id of what has a name of its own
-     * @param name of whom or what it stands for; null for constants
+     * @param value a constant, labelled by the message {@code SettingValue.<value>}, or the id of a named record
+     * @param name the name of that record; null for constants
      */
     record SettingChoice(String value, @Nullable String name) {}
 
-    /** How it is asked for. */
+    /** The type of input field. */
     enum Kind {
         CHOICE,
         TEXT,
@@ -29,7 +26,7 @@ public interface CommunitySetting {
         PICTURE
     }
 
-    /** Settings that stand, and are saved, together; {@code community.part.<part>} is its heading. */
+    /** A group of settings that are shown and saved together. {@code community.part.<part>} is its heading. */
     enum Part {
         WHO_WE_ARE,
         TIME,
@@ -38,13 +35,13 @@ public interface CommunitySetting {
         LIMITS
     }
 
-    /** A constant; {@code CommunitySetting.<name>} is its title, {@code community.meaning.<name>} says what it changes. */
+    /** A constant name. {@code CommunitySetting.<name>} is the title and {@code community.meaning.<name>} the explanation. */
     String name();
 
-    /** What holds while nobody has decided on the page: the setting of the installation, or what Hito does by itself. */
+    /** The default, which applies until the setting is changed: the installation's configuration or Hito's built-in value. */
     String configured();
 
-    /** What it can be; nothing where people write it. */
+    /** The allowed values. Empty for a free-text setting. */
     List<SettingChoice> choices();
 
     default Kind kind() {
@@ -55,7 +52,10 @@ public interface CommunitySetting {
         return Part.PROJECTS;
     }
 
-    /** The heading on the settings page, {@code community.part.<section>}. Parts are released, so a new heading is a section. */
+    /**
+     * The heading on the settings page, {@code community.part.<section>}. {@code Part} is fixed by the released API, so a
+     * new heading needs a section.
+     */
     default String section() {
         return part().name();
     }
@@ -80,7 +80,11 @@ public interface CommunitySetting {
         return Optional.empty();
     }
 
-    /** The one way in which it is kept, of the many in which people write it. @throws BadInput saying how to mend it */
+    /**
+     * Validates the input and converts it to the stored form.
+     *
+     * @throws BadInput with a message on how to correct it
+     */
     default String read(String typed) {
         return choices().stream()
                 .map(SettingChoice::value)

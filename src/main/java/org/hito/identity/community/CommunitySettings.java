@@ -5,7 +5,7 @@ import org.hito.platform.CommunityProfile;
 import org.hito.platform.ReadOnce;
 import org.springframework.stereotype.Component;
 
-/** Tells modules what holds in this community. */
+/** Gives modules the current values of community settings. */
 @Component
 public class CommunitySettings {
 
@@ -28,7 +28,7 @@ public class CommunitySettings {
         return ReadOnce.read(new Asked(setting), () -> table.find(setting)).map(SettingTable.Decided::value);
     }
 
-    /** The same from memory, for what is asked at every step; another copy of Hito follows a decision within seconds. */
+    /** The value from the in-memory cache, for frequent reads. Other instances see a change within seconds. */
     public String held(CommunitySetting setting) {
         return profile.decided(setting.name()).orElseGet(setting::configured);
     }

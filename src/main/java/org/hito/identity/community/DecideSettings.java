@@ -19,7 +19,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** An administrator decides for the community; what was and what is stands in the trail. */
+/** Lets an administrator change community settings, and writes the old and new values to the audit log. */
 @Component
 public class DecideSettings {
 
@@ -68,9 +68,9 @@ public class DecideSettings {
     }
 
     /**
-     * Several at once, all or none. What is sent as it stands is left alone.
+     * Changes several settings, all or none. Unchanged values are skipped.
      *
-     * @throws SettingsRefused naming each that cannot be taken
+     * @throws SettingsRefused with the error of each invalid setting
      */
     @Transactional
     public void decide(Map<String, String> sent) {

@@ -3,8 +3,8 @@ package org.hito.identity.community;
 import java.util.function.BooleanSupplier;
 
 /**
- * Something that has to be there before the first council can meet, published as a bean by the module that has it and listed by
- * its {@code @Order}.
+ * A setup step that is needed before the first council can meet. The responsible module declares it as a bean. Steps are
+ * listed by their {@code @Order}.
  */
 public interface FirstStep {
 
@@ -25,17 +25,17 @@ public interface FirstStep {
 
     boolean done();
 
-    /** Hito works without it, less well. */
+    /** Whether the step is only recommended. */
     default boolean canWait() {
         return false;
     }
 
-    /** Whoever administers can only see to it that somebody else does it. */
+    /** Whether a user other than the administrator must do the step. */
     default boolean byOthers() {
         return false;
     }
 
-    /** With this one the beginning is over, whatever was left out. */
+    /** Whether doing this step completes the setup, even if others were skipped. */
     default boolean endsTheBeginning() {
         return false;
     }

@@ -5,7 +5,7 @@ import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.springframework.stereotype.Component;
 
-/** What a new community still has to do, until its first council has met. */
+/** The setup checklist of a new community, shown until its first council has met. */
 @Component
 public class FirstSteps {
 
@@ -18,13 +18,13 @@ public class FirstSteps {
     }
 
     /**
-     * @param byOthers whoever administers can only see to it
-     * @param next the first of those that are still to do and cannot wait
+     * @param byOthers whether a user other than the administrator must do it
+     * @param next whether it is the first required step that is still open
      */
     public record FirstStepStanding(
             String name, String path, boolean done, boolean canWait, boolean byOthers, boolean next) {}
 
-    /** In their order; nothing once the beginning is over. */
+    /** The steps in order. Empty once the setup is complete. */
     public List<FirstStepStanding> standing() {
         people.require(Role.ADMINISTRATOR);
         return standing(all);

@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Pictures that were a logo once; what was shown on an earlier day can still be shown. */
+/** Stores current and former logos, so that pages with an as-of date can show the logo of that day. */
 @Component
 class LogoTable {
 

@@ -20,7 +20,7 @@ import org.hito.platform.Sha256;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Takes a picture as the logo of the community: drawn anew as a small PNG, so that nothing but its points is handed on. */
+/** Stores the community's logo. The upload is redrawn as a small PNG, so only its pixels are passed on. */
 @Component
 public class Logos {
 
@@ -30,7 +30,7 @@ public class Logos {
     private static final int HEIGHT = 200;
     private static final int SEEN = 128;
 
-    /** Brighter than this on average, a picture without a ground of its own is lost on a light page. */
+    /** A transparent image with a higher average brightness is not visible on a light page. */
     private static final double TOO_BRIGHT = 0.8;
 
     private final LogoTable table;
@@ -45,7 +45,7 @@ public class Logos {
         return table.find(name);
     }
 
-    /** The picture itself as an address, for papers, which fetch nothing; nothing where there is none. */
+    /** The logo as a data URL, for PDFs, which load no external resources. Empty if there is no logo. */
     public String asAddress(String name) {
         return find(name)
                 .map(it -> "data:image/png;base64," + Base64.getEncoder().encodeToString(it))
@@ -57,7 +57,7 @@ public class Logos {
         return decisions.decide(CommunityProfile.LOGO, keep(picture), null);
     }
 
-    /** @return under which name it can be chosen */
+    /** @return the name to use as the value of the logo setting */
     @Transactional
     public String keep(byte[] picture) {
         decisions.permission().require();
@@ -80,7 +80,7 @@ public class Logos {
             if (readers.hasNext()) {
                 ImageReader reader = readers.next();
                 reader.setInput(stream);
-                // asked first: a small file can unfold to a picture that fills the memory
+                // Check the dimensions first: a small file can decode to an image that fills the memory.
                 if (reader.getWidth(0) > MOST_POINTS || reader.getHeight(0) > MOST_POINTS) {
                     throw new BadInput("problem.picture-too-large", MOST_POINTS);
                 }

@@ -7,12 +7,12 @@ import java.util.regex.Pattern;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityProfile;
 
-/** A whole number that a module reckons with and a community may set for itself. */
+/** A community setting whose value is a whole number. */
 public abstract class NumberSetting implements CommunitySetting {
 
     private static final String IN_THOUSANDS = "\\d{1,3}([.,' \\u00a0]\\d{3})+";
 
-    /** With three digits behind its mark a number could mean thousands as well, and is asked for again. */
+    /** At most two decimals: three digits after the separator could also mean thousands, so they are rejected. */
     private static final Pattern IN_MILLIONS =
             Pattern.compile("(?iu)(\\d{1,9}(?:[.,]\\d{1,2})?)\\s*(mil\\s+)?mill(?:[oó]n|ones|ions?)");
 
@@ -33,7 +33,7 @@ public abstract class NumberSetting implements CommunitySetting {
         this.most = most;
     }
 
-    /** What holds now. */
+    /** The current value. */
     public final long number() {
         return profile.decided(name).map(Long::parseLong).orElse(configured);
     }
@@ -63,7 +63,10 @@ public abstract class NumberSetting implements CommunitySetting {
         return Part.LIMITS;
     }
 
-    /** With or without marks between its thousands, or in millions: "500 millones", "1,5 millones", "2 mil millones". */
+    /**
+     * Accepts a number with or without thousands separators, or in millions: "500 millones", "1,5 millones", "2 mil
+     * millones".
+     */
     @Override
     public final String read(String typed) {
         Matcher scaled = IN_MILLIONS.matcher(typed);

@@ -7,11 +7,11 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.annotation.Order;
 
-/** The steps that ask for nothing but people and settings. */
+/** Declares the setup steps that concern only people and settings. */
 @Configuration(proxyBeanMethods = false)
 class OwnFirstSteps {
 
-    /** Whoever administers, whoever directs, and somebody to decide. */
+    /** An administrator, a director and a person who decides. */
     private static final int FEWEST = 3;
 
     @Bean

@@ -7,7 +7,7 @@ import org.hito.identity.PasskeyRule;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
-/** Who shows a passkey when signing in. */
+/** The setting for who must use a passkey to sign in. */
 @Component
 @Order(30)
 class PasskeySetting implements CommunitySetting, PasskeyRule {

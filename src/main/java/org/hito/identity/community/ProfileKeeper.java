@@ -9,7 +9,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.event.TransactionalEventListener;
 
-/** Keeps in memory what the community has decided; looks again every few seconds, because another copy of Hito may have taken a decision. */
+/** Caches the community's settings in memory. Reloads them every few seconds, because another instance may have changed one. */
 @Component
 class ProfileKeeper implements SmartInitializingSingleton {
 
@@ -38,7 +38,7 @@ class ProfileKeeper implements SmartInitializingSingleton {
         profile.hold(table.all());
     }
 
-    /** A database that is away is told by others; until it is back what was known holds. */
+    /** A database outage is reported elsewhere. The cached values apply until it ends. */
     @Scheduled(initialDelayString = "10s", fixedDelayString = "10s", scheduler = Scheduling.FREQUENT)
     void readSafely() {
         try {

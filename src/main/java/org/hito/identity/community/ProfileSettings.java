@@ -18,14 +18,17 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;
 
-/** Who the community is, and when it works. */
+/** Declares the settings for the community's name, territory, branding, time zone and working days. */
 @Configuration(proxyBeanMethods = false)
 class ProfileSettings {
 
     private static final int LONGEST_NAME = 80;
     private static final int MOST_DAYS = 60;
 
-    /** Those of the countries that speak Spanish or Portuguese, by what each has one of; any other is a setting of the installation. */
+    /**
+     * One time zone for each Spanish- or Portuguese-speaking country. Any other zone must be set in the installation's
+     * configuration.
+     */
     private static final List<String> ZONES = List.of(
             "America/Argentina/Buenos_Aires",
             "America/Asuncion",
@@ -50,7 +53,7 @@ class ProfileSettings {
             "Europe/Madrid",
             "UTC");
 
-    /** Those among them whose holidays are known. */
+    /** The countries among those whose public holidays are known. */
     private static final List<String> COUNTRIES =
             List.of("AR", "BO", "BR", "CL", "CO", "CR", "CU", "EC", "ES", "MX", "NI", "PA", "PY", "PE", "UY", "VE");
 
@@ -127,7 +130,7 @@ class ProfileSettings {
         };
     }
 
-    /** "Bogotá (-05:00)"; a zone of the installation that is in no list keeps its name. */
+    /** Returns a label such as "Bogotá (-05:00)". A configured zone that is not in the list keeps its own name. */
     private static String named(String zone, Clock clock, MessageSource texts) {
         String city = zone.substring(zone.lastIndexOf('/') + 1);
         String offset = ZoneId.of(zone).getRules().getOffset(clock.instant()).getId();

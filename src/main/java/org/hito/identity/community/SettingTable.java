@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Decisions of the community as they are stored. */
+/** SQL access to the stored values of community settings. */
 @Component
 class SettingTable {
 

@@ -3,7 +3,7 @@ package org.hito.identity.community;
 import java.util.Map;
 import org.hito.platform.BadInput;
 
-/** Some of the settings that were sent together cannot be taken, and so none was changed. */
+/** Thrown if some of the settings submitted together are invalid. None of them is changed. */
 public class SettingsRefused extends BadInput {
 
     private final transient Map<String, BadInput> refusals;
@@ -13,7 +13,7 @@ public class SettingsRefused extends BadInput {
         this.refusals = Map.copyOf(refusals);
     }
 
-    /** Why, by the name of the setting. */
+    /** The errors, by setting name. */
     public Map<String, BadInput> refusals() {
         return refusals;
     }

@@ -5,7 +5,7 @@ import java.util.function.UnaryOperator;
 import org.hito.platform.BadInput;
 import org.hito.platform.UnseenCharacters;
 
-/** A setting that people write instead of choosing it. */
+/** A community setting that is typed in rather than chosen from a list. */
 public record WrittenSetting(String name, Part part, Kind kind, String configured, UnaryOperator<String> reader)
         implements CommunitySetting {
 

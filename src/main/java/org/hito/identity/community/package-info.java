@@ -1,6 +1,6 @@
 /**
- * What a community decides about itself: each module that follows such a decision publishes it as a
- * {@link org.hito.identity.community.CommunitySetting}, and finds it seen, changed and on record here.
+ * The community's settings. A module declares each of its settings as a {@link org.hito.identity.community.CommunitySetting}
+ * bean; this package displays, changes and audits them.
  */
 @NamedInterface("community")
 @ApiTag(ApiSubject.ADMINISTRATION)

@@ -38,21 +38,21 @@ public class CaseHolds {
         this.clock = clock;
     }
 
-    /** Those that stand first, then the newest. */
+    /** Active holds first, then the newest. */
     public List<Hold> all() {
         return jdbc.sql("SELECT * FROM keeping_hold ORDER BY lifted_at IS NOT NULL, set_at DESC, id")
                 .query(ROW)
                 .list();
     }
 
-    /** Whether nothing at all may go. */
+    /** Whether an active hold blocks all erasure. */
     public boolean onEverything() {
         return jdbc.sql("SELECT EXISTS (SELECT 1 FROM keeping_hold WHERE about IS NULL AND lifted_at IS NULL)")
                 .query(Boolean.class)
                 .single();
     }
 
-    /** Those that stop the erasing of somebody. */
+    /** The active holds that block the erasure of the person with these ids. */
     public List<Hold> on(List<UUID> own) {
         return jdbc.sql(
                         "SELECT * FROM keeping_hold WHERE lifted_at IS NULL AND (about IS NULL OR about = ANY (?)) ORDER BY set_at, id")

@@ -1,4 +1,4 @@
 package org.hito.identity.erasure;
 
-/** Data of a person are gone from here: whatever was prepared before and still lies somewhere has them. */
+/** Published when a person's data are erased. Anything generated earlier and still cached may contain them. */
 public record DataErased() {}

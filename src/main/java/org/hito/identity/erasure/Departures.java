@@ -7,11 +7,11 @@ import org.hito.platform.CommunityCalendar;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Notes what went by itself because its time was over: of each kind the last day on which anything did. */
+/** Records automatic clean-ups at the end of retention periods: for each kind of data, the last day on which any was removed. */
 @Component
 public class Departures {
 
-    /** @param number of mails, or of processes whose steps moved into less room */
+    /** @param number the number of deleted mails, or of processes whose history was compacted */
     public record LastGone(LocalDate day, long number) {}
 
     private final JdbcClient jdbc;

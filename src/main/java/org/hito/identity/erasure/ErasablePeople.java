@@ -6,52 +6,55 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** People whose data can be erased, as the module that keeps them knows them. Nobody is asked here who may. */
+/** Finds and erases the people that one module stores. Implementations do not check permissions. */
 public interface ErasablePeople {
 
     /**
-     * @param name words for the person, or null if none are known any more
-     * @param reached other words by which the person is known: addresses, numbers
-     * @param own ids of all that stands for the person
+     * @param name the person's name, or null if it is no longer known
+     * @param reached other identifying values, such as addresses and numbers
+     * @param own the ids of all records that represent the person
      */
     record Known(@Nullable String name, List<String> reached, List<UUID> own) {}
 
     /**
-     * Somebody whose time is over.
+     * A person whose retention period has ended.
      *
-     * @param name what a list may say of the person
-     * @param since when it began to run
-     * @param path where the data are erased
+     * @param name the name that a list may show
+     * @param since the start of the period
+     * @param path the page on which the data are erased
      */
     record Due(KeptFor kept, String name, Instant since, String path) {}
 
     /**
-     * Somebody found by a word of theirs.
+     * A search result.
      *
-     * @param note tells apart who has the same name
-     * @param path where the data are erased
+     * @param note distinguishes people with the same name
+     * @param path the page on which the data are erased
      */
     record Met(String name, @Nullable String note, String path) {}
 
-    /** Begins the name of what is erased in the trail and outside the database: {@code person}, {@code contact}. */
+    /**
+     * The kind of person, {@code person} or {@code contact}. It prefixes the name of the erased subject in the audit log and
+     * the erasure log file.
+     */
     String kind();
 
-    /** Empty for whoever is unknown, or erased already. */
+    /** Empty if the person is unknown or already erased. */
     Optional<Known> find(UUID id);
 
     /**
-     * Takes away what the module itself has.
+     * Erases the data that the module itself stores.
      *
-     * @param mark stands in the place of the name, or null if the name stays
+     * @param mark replaces the name, or null if the name stays
      */
     void forget(UUID id, @Nullable String mark);
 
     List<Due> due(Instant now);
 
     /**
-     * Those whose name or address has the words, as many as fit a page.
+     * Finds people by name or address, up to one page of results.
      *
-     * @param pattern as {@code ILIKE} takes it
+     * @param pattern an {@code ILIKE} pattern
      */
     List<Met> met(String pattern, int most);
 }

@@ -28,13 +28,13 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Erases what is known of a person: in the tables, in what they said before, in drafts and mails, and value by value in the trail. What is
- * sealed, and what law has kept, stays. Who may is asked by the caller.
+ * Erases a person's data from the tables, their earlier row versions, drafts and mails, and value by value from the audit
+ * log. Sealed data and data that the law requires to be retained stay. The caller checks the permission.
  */
 @Component
 public class Erasure {
 
-    /** Where something was found; its words are {@code keeping.place.<NAME>}. */
+    /** Where personal data were found. The label is {@code keeping.place.<NAME>}. */
     public enum Place {
         HISTORIES,
         RECORDS,
@@ -49,7 +49,7 @@ public class Erasure {
             return ordinal() >= DECISIONS.ordinal();
         }
 
-        /** For some years, and not as long as it is there. */
+        /** Whether the data are retained for a statutory number of years, rather than for as long as they exist. */
         boolean keptByLaw() {
             return this == DECISIONS || this == MONEY;
         }
@@ -58,7 +58,7 @@ public class Erasure {
             return retained == RetentionClass.MONEY ? MONEY : DECISIONS;
         }
 
-        /** For a table that the law does not keep. */
+        /** The place of a table without statutory retention. */
         static Place of(String table, boolean past, boolean sealed) {
             if (sealed) {
                 return SEALED;
@@ -70,10 +70,10 @@ public class Erasure {
         }
     }
 
-    /** @param count rows, or entries of the trail */
+    /** @param count the number of rows or audit entries */
     public record Found(Place place, long count) {}
 
-    /** Why a word stays in texts; its words are {@code keeping.erasure.shared.<NAME>}. */
+    /** Why a search term is not erased from free text. The label is {@code keeping.erasure.shared.<NAME>}. */
     public enum Why {
         /** Another person, contact or organisation has the same words in their name. */
         OTHERS,
@@ -86,13 +86,13 @@ public class Erasure {
     public record Shared(String word, Why why) {}
 
     /**
-     * What would be erased.
+     * A preview of an erasure.
      *
-     * @param words by which it is looked for; they go wherever they do not stay
-     * @param shared how many words could mean somebody else, so they stay in texts
-     * @param sharedWords which ones, and why
-     * @param acts decisions and payments whose records keep the name
-     * @param holds that stop all of it
+     * @param words the search terms; they are erased wherever they need not be retained
+     * @param shared how many terms could mean another person, and so stay in texts
+     * @param sharedWords those terms, with the reasons
+     * @param acts the number of decisions and payments whose records keep the name
+     * @param holds the retention holds that block the whole erasure
      */
     public record Outlook(
             List<String> words,
@@ -103,7 +103,7 @@ public class Erasure {
             List<Found> staying,
             List<Hold> holds) {
 
-        /** Words that stay for the same reason. */
+        /** The terms that stay, grouped by reason. */
         public Map<Why, List<String>> sharedByReason() {
             return sharedWords.stream()
                     .collect(Collectors.groupingBy(
@@ -112,7 +112,7 @@ public class Erasure {
                             Collectors.mapping(Shared::word, Collectors.toList())));
         }
 
-        /** For whoever may not read who the person is. */
+        /** A copy for users who may not see who the person is. */
         public Outlook withoutWords() {
             return new Outlook(List.of(), shared, List.of(), acts, going, staying, holds);
         }

@@ -12,7 +12,10 @@ import org.hito.identity.erasure.TracesOfPerson.Trace;
 import org.hito.identity.erasure.WordsOfPerson.Verdict;
 import org.hito.platform.CommunityCalendar;
 
-/** Tells in the entry of an erasure what went and what stays, how much of it, why and until when: afterwards nothing else can. */
+/**
+ * Adds a summary to the audit entry of an erasure: how much was erased, how much is retained, why and until when. This
+ * cannot be determined afterwards.
+ */
 final class ErasureAccount {
 
     private static final Map<Place, String> KEYS = Map.of(
@@ -53,7 +56,7 @@ final class ErasureAccount {
         return counted;
     }
 
-    /** The last of it; what no entry dates was there today at the latest. */
+    /** The day on which the last retention period ends. Data without an audit entry count as dated today. */
     private static LocalDate until(Verdict verdict, List<Trace> kept, CommunityCalendar calendar) {
         return Stream.concat(Stream.ofNullable(verdict.lastAct()), kept.stream().map(Trace::last))
                 .map(it -> it == null ? calendar.today() : calendar.dayOf(it))

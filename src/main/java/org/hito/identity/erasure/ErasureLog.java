@@ -15,7 +15,10 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Notes outside the database whose data were erased, by id only: a database that is restored from before does not know it. */
+/**
+ * Logs erasures, by id only, to a file outside the database, because a database restored from an older backup does not know
+ * of them.
+ */
 @Component
 class ErasureLog {
 
@@ -37,7 +40,7 @@ class ErasureLog {
         this.json = json;
     }
 
-    /** Once the running transaction has committed. */
+    /** Appends the line after the current transaction commits. */
     void add(Line line) {
         TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
             @Override

@@ -11,18 +11,18 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.hito.platform.PlainName;
 
-/** The shorter forms by which people call somebody: two or more words of the full name, in their order. */
+/** Derives the short forms of a person's name: two or more words of the full name, in their order. */
 final class FormsOfName {
 
-    /** Whatever has more words is no name of a person but of an office, and its parts would mean anything. */
+    /** A name with more words is that of an office, not a person, and its parts could mean anything. */
     private static final int MOST = 6;
 
-    /** They belong to the word that follows. */
+    /** Name particles, which belong to the following word. */
     private static final Set<String> JOINING = Set.of(
             "de", "del", "la", "las", "los", "el", "al", "y", "e", "da", "das", "do", "dos", "di", "van", "von", "san",
             "santa");
 
-    /** Second given names that are common: of three words they tell "Juan Carlos Pérez" from "Yolima Barrientos Cuervo". */
+    /** Common second given names. In three-word names, they distinguish "Juan Carlos Pérez" from "Yolima Barrientos Cuervo". */
     private static final Set<String> GIVEN = Set.copyOf(Arrays.asList(
             ("adriana alberto alejandra alejandro alexander alfonso alfredo alicia alonso amparo ana andrea andres angel angela"
                             + " angeles angelica antonia antonio armando arturo augusto aurora beatriz camila camilo carlos carmen"
@@ -37,12 +37,12 @@ final class FormsOfName {
                             + " victoria viviana yaneth")
                     .split(" ")));
 
-    /** @param given whether it is made of given names alone, as far as that can be told */
+    /** @param given whether it appears to consist only of given names */
     record Form(String words, boolean given) {}
 
     private FormsOfName() {}
 
-    /** Those with more words first; none for a name of two. */
+    /** The longest forms come first. A two-word name has none. */
     static List<Form> of(String name) {
         List<String> parts = parts(name);
         int count = parts.size();
@@ -66,7 +66,7 @@ final class FormsOfName {
         return List.copyOf(forms.values());
     }
 
-    /** Whether somebody of that name could be meant: it has the same words in the same order. */
+    /** Whether the words could refer to a person with that name, which contains them in the same order. */
     static boolean fits(String words, String name) {
         List<String> rest = Arrays.asList(PlainName.of(name).split(" "));
         for (String word : PlainName.of(words).split(" ")) {
@@ -79,7 +79,7 @@ final class FormsOfName {
         return true;
     }
 
-    /** Words with what joins them, as in "de la Cruz"; titles and initials tell of nobody. */
+    /** Splits a name into words with their particles, as in "de la Cruz". Titles and initials are dropped. */
     private static List<String> parts(String name) {
         List<String> parts = new ArrayList<>();
         String joining = "";

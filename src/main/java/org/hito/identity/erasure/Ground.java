@@ -4,11 +4,11 @@ import org.hito.platform.BadInput;
 import org.hito.platform.StoredWord;
 import org.jspecify.annotations.Nullable;
 
-/** For what something is erased; its words are {@code keeping.ground.<NAME>}. */
+/** The reason for an erasure. The label is {@code keeping.ground.<NAME>}. */
 public enum Ground {
     /** The person asked for it. */
     REQUEST("Ley 1581 de 2012"),
-    /** Its time was over. */
+    /** The retention period ended. */
     TIME_OVER("plazo cumplido · time over");
 
     private final String mark;
@@ -17,7 +17,7 @@ public enum Ground {
         this.mark = mark;
     }
 
-    /** The person's request where nobody was asked for one; whoever was asked has to choose. */
+    /** Parses a reason. Null, from a caller that offers no choice, means {@code REQUEST}; any other value must be valid. */
     public static Ground of(@Nullable String name) {
         return name == null
                 ? REQUEST
@@ -25,7 +25,7 @@ public enum Ground {
                         .orElseThrow(() -> new BadInput("problem.erasure-without-ground"));
     }
 
-    /** As it stands in the place of what was erased: among words that people typed, so in no language of a reader. */
+    /** The text that replaces erased data. It appears within user input, so it is not translated for the reader. */
     String mark() {
         return mark;
     }

@@ -5,10 +5,10 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stops erasing for a case.
+ * A retention hold, which blocks erasure while a case is open.
  *
  * @param about a person or contact, or null for everything
- * @param grounds which case
+ * @param grounds identifies the case
  */
 public record Hold(
         UUID id,

@@ -73,12 +73,12 @@ class HoldRecords implements RecordDeclaration {
                         .since(GROUNDS, "settledAt"));
     }
 
-    /** Words of somebody who was erased are gone from both. */
+    /** Skips values with erased text, which is gone from both the row and the audit entry. */
     private static @Nullable Object said(String event, @Nullable Object value) {
         return ErasedWords.areMarkedIn(value) ? UNTOLD : value;
     }
 
-    /** One list shows them all. */
+    /** All holds link to the same list page. */
     private Rows listed(String query) {
         Rows all = rows.of("/retention/holds/{id}", HOLD, query);
         return () -> all.all().stream()

@@ -1,6 +1,6 @@
 package org.hito.identity.erasure;
 
-/** How long sent mails are kept, which whoever installs Hito decides. */
+/** The retention period of sent mails, from the installation's configuration. */
 public interface MailsKept {
 
     long days();

@@ -19,8 +19,8 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Which erasures stand in the trail, and which were lost with a restored backup: those are repeated, so that nothing comes back that
- * somebody had erased.
+ * Lists the erasures in the audit log, and repeats those that were lost by restoring a backup, so that erased data do not
+ * come back.
  */
 @Component
 public class StandingErasures {
@@ -30,11 +30,11 @@ public class StandingErasures {
     /**
      * @param kind {@code person} or {@code contact}
      * @param id of the person or contact
-     * @param by who erased them, or null where Hito repeated it or nobody knows
-     * @param entry number of its entry in the system's history, 0 for one that was lost
-     * @param acts decisions and payments that the person took part in, so that their name stays
-     * @param named entries and records of others in which law has kept the name
-     * @param until when law has none of it kept any more; null where nothing stays, or where the entry does not say
+     * @param by who erased them; null if Hito repeated the erasure or the user is unknown
+     * @param entry the number of its entry in the system's history, or 0 if it was lost
+     * @param acts the number of decisions and payments that the person took part in, which keep their name
+     * @param named the number of other people's entries and records that retain the name by law
+     * @param until the end of the last retention period; null if nothing is retained or the entry does not say
      */
     public record Erased(
             String kind,
@@ -86,8 +86,8 @@ public class StandingErasures {
     }
 
     /**
-     * Number of the last entry that tells of one, or 0. Whatever was prepared while it was another one still has what is gone: also where another
-     * copy of the application has erased it.
+     * The number of the last audit entry of an erasure, or 0. Content generated under an earlier number may contain erased
+     * data, even if another instance erased them.
      */
     public long last() {
         return jdbc.sql("SELECT coalesce(max(seq), 0) FROM audit_entry WHERE event = 'keeping.data-erased'")
@@ -95,7 +95,7 @@ public class StandingErasures {
                 .single();
     }
 
-    /** Noted outside the database, and unknown to its trail. */
+    /** The erasures that are in the log file but not in the audit log. */
     public List<Erased> lost() {
         List<Erased> standing = inTrail();
         try {
@@ -114,7 +114,10 @@ public class StandingErasures {
         }
     }
 
-    /** Each in a transaction of its own, by the process. Answers those that were repeated; of the others there is nothing to erase, or a hold stops it. */
+    /**
+     * Repeats the lost erasures as the system user, each in its own transaction. Returns those that were repeated; the
+     * others have nothing to erase or are blocked by a hold.
+     */
     public List<Erased> repeat() {
         return actor.as(
                 Actor.PROCESS, () -> lost().stream().filter(this::repeated).toList());

@@ -4,24 +4,24 @@ import java.util.Arrays;
 import java.util.regex.Pattern;
 import org.hito.platform.DirectTableAccess;
 
-/** What takes room in the database; the words of each are {@code keeping.stored.<NAME>} in i18n. */
+/** The categories of data that take up space in the database. Each label is {@code keeping.stored.<NAME>} in i18n. */
 @DirectTableAccess("Groups all tables to report their size on disk.")
 public enum StoredKind {
-    /** Entries of the trail, with what proves them and what they are found by. */
+    /** Audit entries, with their proofs and search indexes. */
     HISTORIES("public\\.audit_"),
     FILES("public\\.(document|spreadsheet_upload_file|council_minutes_file|council_agenda_paper)$"),
     RECORDS("public\\.(?!act_hi_|engine_kept_|notification_)"),
-    /** What records said before, which pages of an earlier day are made of. */
+    /** Earlier row versions, from which pages with an as-of date are built. */
     EARLIER("hito_was\\."),
-    /** Steps of processes as the engine writes them. */
+    /** The process engine's history. */
     STEPS("public\\.act_hi_"),
-    /** The same of processes that ended long ago, in less room. */
+    /** The compacted history of processes that ended long ago. */
     OLD_STEPS("public\\.engine_kept_"),
     MAILS("public\\.notification_");
 
     private final Pattern tables;
 
-    /** @param tables with their schema, by their beginnings; the first kind that fits counts */
+    /** @param tables matches the start of schema-qualified table names; the first matching kind applies */
     StoredKind(String tables) {
         this.tables = Pattern.compile(tables);
     }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Finds where words of a person stand: in the trail and in the tables, those that law has kept too. */
+/** Finds a person's identifying terms in the audit log and in the tables, including those retained by law. */
 @Component
 class TracesOfPerson {
 
@@ -28,8 +28,8 @@ class TracesOfPerson {
     }
 
     /**
-     * @param count rows, or entries of the trail
-     * @param last when the newest entry was written, or null where only tables have the words
+     * @param count the number of rows or audit entries
+     * @param last when the newest entry was written, or null if the terms occur only in tables
      */
     record Trace(Place place, long count, @Nullable Instant last) {
 
@@ -39,7 +39,7 @@ class TracesOfPerson {
         }
     }
 
-    /** One of each place. */
+    /** One result per place. */
     List<Trace> of(ErasedWords words) {
         Map<Place, Trace> found = new EnumMap<>(Place.class);
         values.find(words, List.of()).forEach(it -> add(found, new Trace(place(it.event()), 1, it.at())));

@@ -19,7 +19,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Tells which words of a person can go from everywhere: none that could mean somebody else, and no name that the law has kept. */
+/**
+ * Decides which of a person's identifying terms can be erased everywhere. It excludes terms that could mean another person,
+ * and names retained by law.
+ */
 @Component
 class WordsOfPerson {
 
@@ -44,10 +47,10 @@ class WordsOfPerson {
     }
 
     /**
-     * @param going they are erased wherever nothing is sealed
-     * @param shared they could mean somebody else, so they stay in texts
-     * @param acts decisions and payments that the person took part in: their records keep the name
-     * @param lastAct when the last of them was, or null without any
+     * @param going the terms to erase from all unsealed data
+     * @param shared the terms that could mean another person, and so stay in texts
+     * @param acts the number of decisions and payments that the person took part in, whose records keep the name
+     * @param lastAct the time of the last of them, or null if there is none
      */
     record Verdict(List<String> going, List<Shared> shared, long acts, @Nullable Instant lastAct) {}
 
@@ -88,7 +91,7 @@ class WordsOfPerson {
                         : others.stream().anyMatch(it -> FormsOfName.fits(form.words(), it)) ? Why.OTHERS : null;
     }
 
-    /** One plain word alone could be anybody, and anything. */
+    /** A single plain word could mean anyone or anything. */
     private static boolean isTelling(String word) {
         return word.strip().matches(".*\\S[\\s@._+-].*\\S|\\d{7,}");
     }

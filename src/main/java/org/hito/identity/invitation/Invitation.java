@@ -7,11 +7,11 @@ import org.hito.identity.Role;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An invitation as it stands, without its secret.
+ * An invitation with its current state, without its secret.
  *
- * @param by name of whoever invited
- * @param mailed whether the link went by mail; otherwise it was handed over
- * @param endedAt when it was taken up or withdrawn
+ * @param by the name of the inviting user
+ * @param mailed whether the link was mailed rather than handed over
+ * @param endedAt when it was accepted or withdrawn
  * @param mailRejected whether the mail server rejected the mail with the current link
  */
 public record Invitation(

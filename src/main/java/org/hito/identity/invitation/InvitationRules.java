@@ -14,7 +14,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** What is accepted of somebody who is invited. */
+/** Validates a new invitation. */
 @Component
 public class InvitationRules {
 
@@ -47,7 +47,7 @@ public class InvitationRules {
                 .list());
     }
 
-    /** A place in a team can only be filled with the role of it. */
+    /** The requested roles, plus the role that the chosen team place requires. */
     Set<Role> rolesWith(PersonInvitations.NewInvitation asked) {
         return Stream.concat(
                         asked.roles().stream(),
@@ -76,7 +76,7 @@ public class InvitationRules {
         return check;
     }
 
-    /** Who has that address already: an invitation would make a second account for one person. */
+    /** The names of people who already have this address. Inviting it would create a duplicate account. */
     private List<String> holder(String email) {
         return jdbc.sql("SELECT display_name FROM person WHERE lower(email) = lower(:email) ORDER BY created_at")
                 .param("email", email)

@@ -14,7 +14,7 @@ import org.springframework.context.event.EventListener;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Invitations in the database. Whoever got a password in another way needs the link no more. */
+/** SQL access to invitations. A person who got a password in another way no longer needs the link. */
 @Component
 class InvitationTable {
 
@@ -39,7 +39,7 @@ class InvitationTable {
         this.clock = clock;
     }
 
-    /** The link that was there before works no more. */
+    /** Stores a new link, which invalidates the previous one. */
     void put(UUID person, String token, UUID by, Instant expires, boolean mailed) {
         jdbc.sql(
                         """
@@ -65,7 +65,7 @@ class InvitationTable {
                 .optional();
     }
 
-    /** While the link can be taken up. */
+    /** Finds an invitation whose link can still be accepted. */
     Optional<Invitation> waiting(String token) {
         return byLink(token).filter(it -> it.state() == Invitation.State.WAITING);
     }
@@ -86,7 +86,7 @@ class InvitationTable {
                 .descending(SortKey.time("made_at"));
     }
 
-    /** Whether it was this call that ended it: of two that come at once, one does. */
+    /** Returns whether this call accepted the invitation. Of two concurrent calls, only one does. */
     boolean takenUp(String token) {
         return jdbc.sql(
                                 """
@@ -99,7 +99,7 @@ class InvitationTable {
                 == 1;
     }
 
-    /** Where somebody came in without the link. */
+    /** Marks the invitation as accepted for a person who signed in without the link. */
     void takenUp(UUID person) {
         jdbc.sql(
                         "UPDATE invitation SET taken_up_at = :now WHERE person = :person AND taken_up_at IS NULL AND withdrawn_at IS NULL")

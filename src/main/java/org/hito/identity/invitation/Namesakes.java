@@ -9,7 +9,7 @@ import org.hito.identity.PersonView;
 import org.hito.platform.PlainName;
 import org.springframework.stereotype.Component;
 
-/** Who is called like somebody who is invited without a mail address: perhaps the same person, who would get a second account. */
+/** Finds an existing user with the same name as a person invited without a mail address, to prevent duplicate accounts. */
 @Component
 public class Namesakes {
 
@@ -23,7 +23,7 @@ public class Namesakes {
         return Optional.ofNullable(all().get(PlainName.of(displayName)));
     }
 
-    /** By their plain names. */
+    /** Enabled users by their normalised names. */
     private Map<String, PersonView> all() {
         return people.enabled().stream()
                 .collect(Collectors.toMap(

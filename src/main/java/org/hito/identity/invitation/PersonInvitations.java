@@ -73,13 +73,13 @@ public class PersonInvitations {
     }
 
     /**
-     * @param seat vacant one that the person takes, or null
-     * @param language of the letter and of those to come, es or en; null for Spanish
+     * @param seat a vacant seat for the person, or null
+     * @param language the language of this and later mails, es or en; null for Spanish
      */
     public record NewInvitation(
             String displayName, String email, Set<Role> roles, @Nullable UUID seat, @Nullable String language) {}
 
-    /** @param path of the page where the invitation is taken up, null where a mail tells it */
+    /** @param path the page on which the invitation is accepted; null if the link was mailed */
     public record Sent(UUID person, String username, @Secret @Nullable String path, Instant expiresAt) {}
 
     /** Whether links go by mail. */

@@ -9,7 +9,7 @@ import org.hito.platform.NotFound;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
-/** Whoever has the link comes in, once, with a password or by an account elsewhere. */
+/** Accepts an invitation through its one-time link, with a password or an account at an identity provider. */
 @Component
 public class TakeUpInvitation {
 
@@ -23,12 +23,12 @@ public class TakeUpInvitation {
         this.people = people;
     }
 
-    /** @throws NotFound once the link has ended */
+    /** @throws NotFound if the link is no longer valid */
     public Invitation of(String token) {
         return table.waiting(token).orElseThrow(TakeUpInvitation::gone);
     }
 
-    /** What became of an invitation whose link has ended; nothing where there never was one, or another link took its place. */
+    /** Finds an invitation whose link is no longer valid. Empty if the link never existed or was replaced. */
     public Optional<Invitation> ended(String token) {
         return table.byLink(token).filter(it -> it.state() != Invitation.State.WAITING);
     }
@@ -39,7 +39,7 @@ public class TakeUpInvitation {
         return people.find(invitation.person()).orElseThrow();
     }
 
-    /** Whoever signs in elsewhere from now on needs no password. */
+    /** A person who links an external account needs no password, so the invitation counts as accepted. */
     @EventListener
     void joined(AccountJoined event) {
         table.takenUp(event.person());

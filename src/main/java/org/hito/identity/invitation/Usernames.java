@@ -8,7 +8,7 @@ import org.hito.platform.PlainName;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Finds a username for somebody who is invited: what stands before the @ of the address, or the name. */
+/** Generates a free username for an invited person, from the local part of the mail address or from the name. */
 @Component
 class Usernames {
 
@@ -21,7 +21,7 @@ class Usernames {
         this.jdbc = jdbc;
     }
 
-    /** Two who are invited at once get names one after the other. */
+    /** A lock serialises concurrent invitations, so that they get different names. */
     String free(String displayName, String email) {
         jdbc.sql("SELECT pg_advisory_xact_lock(hashtext('identity.usernames'))")
                 .query((row, n) -> n)
@@ -46,7 +46,7 @@ class Usernames {
         return name.length() < 2 ? "persona" : name;
     }
 
-    /** The first name and a surname: of four words and more people use the last but one. */
+    /** The first name and one surname. In a name of four or more words, that is the second to last. */
     private static String spoken(String displayName) {
         List<String> words = Arrays.stream(PlainName.of(displayName).split(" "))
                 .filter(it -> !PARTICLES.contains(it))

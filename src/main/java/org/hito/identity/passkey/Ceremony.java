@@ -27,7 +27,7 @@ import org.springframework.security.web.webauthn.management.RelyingPartyPublicKe
 import org.springframework.security.web.webauthn.management.Webauthn4JRelyingPartyOperations;
 import org.springframework.stereotype.Component;
 
-/** What browser and server say to each other when a passkey is made or shown. */
+/** Runs the WebAuthn ceremonies that register a passkey and authenticate with one. */
 @Component
 public class Ceremony {
 
@@ -53,7 +53,7 @@ public class Ceremony {
                         new ImmutablePublicKeyCredentialRequestOptionsRequest(PersonAuthentication.now(person, null)));
     }
 
-    /** Whether it could be taken. */
+    /** Registers the passkey. Returns false if the response is rejected. */
     boolean made(
             PublicKeyCredentialCreationOptions asked,
             PublicKeyCredential<AuthenticatorAttestationResponse> answer,
@@ -66,7 +66,7 @@ public class Ceremony {
         }));
     }
 
-    /** Whether it is one of that person. */
+    /** Whether the response proves a passkey of that person. */
     boolean shown(
             PublicKeyCredentialRequestOptions asked,
             PublicKeyCredential<AuthenticatorAssertionResponse> answer,
@@ -77,8 +77,8 @@ public class Ceremony {
         return owner != null && PasskeyTable.person(owner.getId()).equals(person);
     }
 
-    /** Null for whatever a device answers that is not right. */
-    @SuppressWarnings("NullAway") // a supplier of something that may be null
+    /** Returns null if the authenticator's response is invalid. */
+    @SuppressWarnings("NullAway") // the supplier may return null
     private static <T> T accepted(Supplier<T> judged) {
         try {
             return judged.get();
@@ -95,7 +95,7 @@ public class Ceremony {
                 .build();
         Webauthn4JRelyingPartyOperations operations =
                 new Webauthn4JRelyingPartyOperations(owners, table, us, Set.of(site.origin()));
-        // plain security keys have no room for names, and do as well behind a password
+        // Simple security keys cannot store user names, and are sufficient as a second factor.
         operations.setCustomizeCreationOptions(
                 options -> options.authenticatorSelection(AuthenticatorSelectionCriteria.builder()
                         .residentKey(ResidentKeyRequirement.PREFERRED)

@@ -9,7 +9,7 @@ import org.springframework.security.web.webauthn.api.PublicKeyCredentialUserEnti
 import org.springframework.security.web.webauthn.management.PublicKeyCredentialUserEntityRepository;
 import org.springframework.stereotype.Component;
 
-/** The people of the register as browsers are told of them. */
+/** Presents Hito's users to Spring Security as WebAuthn user entities. */
 @Component
 class PasskeyOwners implements PublicKeyCredentialUserEntityRepository {
 
@@ -31,7 +31,7 @@ class PasskeyOwners implements PublicKeyCredentialUserEntityRepository {
         return people.findByUsername(username).map(PasskeyOwners::entity).orElse(null);
     }
 
-    /** People are kept by their register. */
+    /** Unsupported: users are created in the people register. */
     @Override
     public void save(PublicKeyCredentialUserEntity person) {
         throw new UnsupportedOperationException("Nobody is registered by a passkey");

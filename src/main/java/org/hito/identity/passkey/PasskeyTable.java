@@ -21,7 +21,7 @@ import org.springframework.security.web.webauthn.api.PublicKeyCredentialType;
 import org.springframework.security.web.webauthn.management.UserCredentialRepository;
 import org.springframework.stereotype.Component;
 
-/** Passkeys in the database. Browsers know a person by the bytes of its id. */
+/** SQL access to passkeys. A person's WebAuthn user handle is the bytes of their id. */
 @Component
 class PasskeyTable implements UserCredentialRepository {
 
@@ -75,7 +75,7 @@ class PasskeyTable implements UserCredentialRepository {
                 .update();
     }
 
-    /** A new one, or one that was just shown. */
+    /** Stores a new passkey, or updates one that was just used. */
     @Override
     public void save(CredentialRecord key) {
         Bytes attestation = key.getAttestationObject();

@@ -30,7 +30,7 @@ import org.springframework.security.web.webauthn.api.PublicKeyCredentialRequestO
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Who has which passkeys, and who has to show one. */
+/** Manages people's passkeys and decides who must use one. */
 @Component("passkeys")
 public class Passkeys implements SecondFactor, IdentityCheckSource {
 
@@ -77,12 +77,12 @@ public class Passkeys implements SecondFactor, IdentityCheckSource {
         return switch (rule.now()) {
             case OFF -> false;
             case OFFERED -> has(person.id());
-            // where a browser could make none, nobody is shut out for having none
+            // If the browser cannot create a passkey here, a person without one is not locked out.
             case DEMANDED -> has(person.id()) || reachable && bound(person);
         };
     }
 
-    /** Whoever administers, audits, keeps or signs minutes. */
+    /** Whether the passkey requirement covers the person: administrators, auditors, secretaries and chairs. */
     private boolean bound(PersonView person) {
         return person.roles().stream().anyMatch(BOUND::contains)
                 || seats.stream()
@@ -108,12 +108,12 @@ public class Passkeys implements SecondFactor, IdentityCheckSource {
         return table.of(people.current().id());
     }
 
-    /** Whether the acting person has to keep one. */
+    /** Whether the current user must have a passkey. */
     public boolean demanded() {
         return rule.now() == PasskeyRule.Use.DEMANDED && bound(people.current());
     }
 
-    /** @return whether the device's answer was right */
+    /** @return whether the authenticator's response was valid */
     @Transactional
     public boolean add(
             PersonView person,
@@ -133,7 +133,7 @@ public class Passkeys implements SecondFactor, IdentityCheckSource {
         return made;
     }
 
-    /** @return whether it is one of that person's */
+    /** @return whether the response proves a passkey of that person */
     @Transactional
     public boolean shown(
             PersonView person,

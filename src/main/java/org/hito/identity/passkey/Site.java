@@ -1,7 +1,7 @@
 package org.hito.identity.passkey;
 
 /**
- * Where a browser sees this application. A passkey works there alone, so no other site can ask for it.
+ * The address at which the browser reaches Hito. A passkey is bound to it, so no other site can request it.
  *
  * @param host without port
  * @param origin scheme, host and port

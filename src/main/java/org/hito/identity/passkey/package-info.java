@@ -1,4 +1,4 @@
-/** Passkeys as the second thing that people show when they sign in, by Spring Security's WebAuthn. */
+/** Passkeys as a second sign-in factor, built on Spring Security's WebAuthn support. */
 @NullMarked
 package org.hito.identity.passkey;
 

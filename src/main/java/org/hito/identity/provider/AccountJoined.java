@@ -2,5 +2,5 @@ package org.hito.identity.provider;
 
 import java.util.UUID;
 
-/** Somebody can sign in by an account elsewhere from now on. Published in the transaction that joins it. */
+/** Published in the transaction that links an external account to a person, who can then sign in with it. */
 public record AccountJoined(UUID person) {}

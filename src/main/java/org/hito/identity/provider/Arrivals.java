@@ -22,8 +22,8 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Tells who somebody is here that has signed in at a provider: whoever joined that account, else somebody new if a rule lets them
- * in. A mail address that is the same as somebody's says nothing.
+ * Maps a sign-in at an identity provider to a Hito user: the person who linked that account, or a new one if a role rule
+ * admits them. A matching mail address alone identifies nobody.
  */
 @Component("arrivalsFromElsewhere")
 public class Arrivals {
@@ -64,7 +64,10 @@ public class Arrivals {
         this.credentials = credentials;
     }
 
-    /** Roles are those of this moment. Empty for whoever is nobody here; a person who is shut out comes back as such. */
+    /**
+     * Returns the person with up-to-date roles, or empty if the account has no access. A disabled person is returned as
+     * disabled.
+     */
     @Transactional
     public Optional<PersonView> of(ProvenAccount account) {
         Optional<JoinedAccounts.Joined> known = accounts.of(account);
@@ -86,7 +89,7 @@ public class Arrivals {
         return Optional.of(person(person));
     }
 
-    /** From now on the person signs in by this account too. */
+    /** Links the external account, so that the person can also sign in with it. */
     @Transactional
     public PersonView join(UUID person, ProvenAccount account) {
         Optional<JoinedAccounts.Joined> known = accounts.of(account);

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Which accounts elsewhere belong to whom, and the roles that came with them. */
+/** SQL access to people's linked external accounts and the roles that came with them. */
 @Component
 class JoinedAccounts {
 
@@ -29,10 +29,10 @@ class JoinedAccounts {
         this.clock = clock;
     }
 
-    /** @param label by which the person knows it again */
+    /** @param label the text by which the person recognises the account */
     record Joined(UUID id, UUID person, String provider, String label, Instant joinedAt, @Nullable Instant lastAt) {}
 
-    /** Two who come with the same account at once wait for each other. */
+    /** Takes a lock, so that concurrent sign-ins with the same account run one after the other. */
     Optional<Joined> of(ProvenAccount account) {
         jdbc.sql("SELECT pg_advisory_xact_lock(hashtext('identity.account ' || :issuer || ' ' || :subject))")
                 .param("issuer", account.issuer())
@@ -96,7 +96,7 @@ class JoinedAccounts {
                 .list();
     }
 
-    /** Roles that rules gave because of this account, each with its rule. */
+    /** The roles granted through this account, each with the rule that granted it. */
     Map<Role, String> roles(UUID id) {
         Map<Role, String> roles = new EnumMap<>(Role.class);
         jdbc.sql("SELECT role, rule FROM person_account_role WHERE account = :id")

@@ -24,8 +24,8 @@ public class MyAccounts {
     }
 
     /**
-     * @param provider as people call it
-     * @param label what the provider calls the account, most often a mail address
+     * @param provider the provider's display name
+     * @param label the provider's name for the account, usually a mail address
      */
     public record MyAccount(UUID id, String provider, String label, Instant joinedAt, @Nullable Instant lastAt) {}
 

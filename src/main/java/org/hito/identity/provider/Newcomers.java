@@ -23,16 +23,16 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Who signed in elsewhere and is nobody here: the administrator sees them, and lets them in or not. */
+/** People who signed in at an identity provider but have no Hito account. An administrator admits or dismisses them. */
 @Component
 public class Newcomers {
 
     private static final Rows<Newcomer> NEWCOMER = Rows.of(Newcomer.class);
 
-    /** Whoever is not let in by then is forgotten. */
+    /** A newcomer who is not admitted within this time is deleted. */
     private static final Duration KEPT = Duration.ofDays(30);
 
-    /** Anybody may have an account at a provider; this many are looked at. */
+    /** The maximum number listed, because anyone may have an account at a provider. */
     private static final int MOST = 100;
 
     private final JdbcClient jdbc;
@@ -63,7 +63,7 @@ public class Newcomers {
         this.clock = clock;
     }
 
-    /** @param provider as people call it */
+    /** @param provider the provider's display name */
     public record Newcomer(
             UUID id, String provider, String name, @Nullable String email, Instant firstAt, Instant lastAt) {
 
@@ -72,7 +72,7 @@ public class Newcomers {
         }
     }
 
-    /** The last ones first. */
+    /** The most recent first. */
     public List<Newcomer> all() {
         if (!people.current().has(Role.AUDITOR)) {
             people.require(Role.ADMINISTRATOR);
@@ -95,7 +95,7 @@ public class Newcomers {
                 .toList();
     }
 
-    /** Once in the trail, however often somebody tries; the name stays out of it. */
+    /** Records a sign-in attempt. Only the first is written to the audit log, without the name. */
     void came(ProvenAccount account) {
         OffsetDateTime now = at(clock.instant());
         jdbc.sql("DELETE FROM newcomer WHERE last_at < :old")
@@ -132,7 +132,7 @@ public class Newcomers {
         }
     }
 
-    /** Whoever has an account here is none any more. */
+    /** Removes a newcomer who now has an account. */
     void arrived(ProvenAccount account) {
         jdbc.sql("DELETE FROM newcomer WHERE issuer = :issuer AND subject = :subject")
                 .param("issuer", account.issuer())
@@ -140,7 +140,7 @@ public class Newcomers {
                 .update();
     }
 
-    /** Opens an account for somebody who waits, who signs in as before and is in. */
+    /** Creates an account for a newcomer, whose next sign-in at the provider then succeeds. */
     String letIn(UUID id, Set<Role> roles) {
         ProvenAccount account = jdbc.sql("SELECT * FROM newcomer WHERE id = :id FOR UPDATE")
                 .param("id", id)
@@ -167,7 +167,7 @@ public class Newcomers {
         return email == null ? Map.of("name", name) : Map.of("name", name, "email", email);
     }
 
-    /** The administrator has seen to it. */
+    /** Removes a newcomer without admitting them. */
     void dismiss(UUID id) {
         if (jdbc.sql("DELETE FROM newcomer WHERE id = :id").param("id", id).update() == 0) {
             throw new NotFound("problem.newcomer-not-found");

@@ -6,11 +6,11 @@ import org.hito.platform.UnseenCharacters;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a provider says about whoever signed in there, once that is sure.
+ * The verified claims of an identity provider about the user who signed in there.
  *
- * @param provider its id in the settings
- * @param issuer by which it names itself
- * @param subject its name for the person, which never changes and never goes to somebody else
+ * @param provider the provider's id in the configuration
+ * @param issuer the provider's issuer identifier
+ * @param subject the provider's id for the person, which never changes and is never reused
  */
 public record ProvenAccount(String provider, String issuer, String subject, Map<String, Object> claims) {
 
@@ -18,7 +18,6 @@ public record ProvenAccount(String provider, String issuer, String subject, Map<
 
     private static final int LONGEST_NAME = 120;
 
-    /** For people to read. */
     public String displayName() {
         String name = text("name")
                 .or(() -> text("preferred_username"))
@@ -33,7 +32,7 @@ public record ProvenAccount(String provider, String issuer, String subject, Map<
         return plain.isEmpty() ? subject : plain;
     }
 
-    /** By which the person knows the account again among others. */
+    /** The text by which the person recognises this account among others. */
     public String label() {
         return text("email").or(() -> text("preferred_username")).orElseGet(this::displayName);
     }

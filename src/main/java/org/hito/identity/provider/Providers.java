@@ -16,7 +16,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.util.StringUtils;
 import org.springframework.web.util.UriComponentsBuilder;
 
-/** The providers that the settings name. Nothing is asked of them before somebody signs in. */
+/** The configured OpenID Connect providers. None is contacted before the first sign-in. */
 @Component
 public class Providers implements OtherWaysIn {
 
@@ -56,7 +56,7 @@ public class Providers implements OtherWaysIn {
                 Map.of());
     }
 
-    /** What is missing is told now and not to the first who wants to come in. */
+    /** Reports missing settings at startup rather than at the first sign-in. */
     private static void check(String id, Registration one, Map<String, Address> addresses) {
         String registration = SETTINGS + "registration." + id;
         if (!StringUtils.hasText(one.clientId)) {
@@ -76,12 +76,12 @@ public class Providers implements OtherWaysIn {
         }
     }
 
-    /** What people call each, by its id in the settings. */
+    /** The display names by provider id. */
     public Map<String, String> names() {
         return names;
     }
 
-    /** As people call it, also one that is not set up any more. */
+    /** The display name, or the id if the provider is no longer configured. */
     public String name(String id) {
         return names.getOrDefault(id, id);
     }
@@ -106,7 +106,11 @@ public class Providers implements OtherWaysIn {
         return ways("to", to);
     }
 
-    /** @param parameter what the way there is asked to remember, and its value */
+    /**
+     * Returns a sign-in link for each provider.
+     *
+     * @param parameter the name of a query parameter that each link carries with the given value
+     */
     public List<Way> ways(String parameter, String value) {
         return names.entrySet().stream()
                 .map(it -> new Way(

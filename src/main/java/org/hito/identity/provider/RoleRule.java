@@ -8,11 +8,11 @@ import org.hito.identity.Role;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whom a provider says to be this or that, has the role.
+ * Grants a role to users whose claim at an identity provider has a given value.
  *
- * @param role null where the rule lets in and gives none
- * @param claim what the provider says; points lead into it, as in {@code realm_access.roles}
- * @param value what it has to be, or to have among others
+ * @param role null if the rule admits users without granting a role
+ * @param claim the claim's name; dots select nested values, as in {@code realm_access.roles}
+ * @param value the value that the claim must equal or contain
  */
 record RoleRule(@Nullable Role role, String claim, String value) {
 
@@ -36,7 +36,7 @@ record RoleRule(@Nullable Role role, String claim, String value) {
         return claim.equals(MAIL_DOMAIN) || (claim.equals("email") && !value.equals(ANY));
     }
 
-    /** A claim whose own name has points, as addresses have, is found too. */
+    /** Reads the claim. A claim whose own name contains dots, such as a URL, is found too. */
     private Optional<Object> said(Map<String, Object> claims) {
         if (claims.containsKey(claim)) {
             return Optional.ofNullable(claims.get(claim));

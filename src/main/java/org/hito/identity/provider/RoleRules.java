@@ -23,14 +23,14 @@ import org.springframework.core.ResolvableType;
 import org.springframework.core.env.Environment;
 import org.springframework.stereotype.Component;
 
-/** Which roles people have by what a provider says about them. A rule that cannot be meant keeps Hito from starting. */
+/** The configured rules that map an identity provider's claims to roles. An invalid rule prevents startup. */
 @Component
 class RoleRules {
 
     private static final Logger LOG = LoggerFactory.getLogger(RoleRules.class);
     private static final String SETTING = "hito.identity.roles";
 
-    /** In the place of a role: may come in and has none, as members of councils do. */
+    /** Used instead of a role to admit users without one, such as council members. */
     private static final String NO_ROLE = "none";
 
     private static final Bindable<Map<String, Map<String, List<String>>>> SHAPE =
@@ -81,7 +81,7 @@ class RoleRules {
         return of(provider).anyMatch(it -> it.claim().equals(ProvenAccount.GROUPS));
     }
 
-    /** Whether somebody of whom these things are said comes in without having an account. */
+    /** Whether a rule admits this user without an existing Hito account. */
     boolean letIn(ProvenAccount account) {
         return fitting(account).findAny().isPresent();
     }

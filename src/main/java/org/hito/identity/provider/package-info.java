@@ -1,7 +1,4 @@
-/**
- * People who sign in by an account that they have at an OpenID Connect provider: who they are here, and the roles that rules of
- * the installation give them.
- */
+/** Sign-in through OpenID Connect providers: maps external accounts to Hito users and grants roles by configured rules. */
 @NamedInterface("provider")
 @NullMarked
 package org.hito.identity.provider;

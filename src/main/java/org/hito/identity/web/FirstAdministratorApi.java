@@ -15,7 +15,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Makes the first administrator of an empty database. */
+/** The REST endpoint that creates the first administrator of an empty database. */
 @RestController
 @NotACommand(NotACommand.Reason.SECRET_LINK)
 class FirstAdministratorApi {

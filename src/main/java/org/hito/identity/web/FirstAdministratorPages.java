@@ -18,7 +18,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.ModelAndView;
 
-/** The door of an empty database; it is gone as soon as somebody has come through. */
+/** The page that creates the first administrator of an empty database. It disappears once one exists. */
 @Controller
 @RequestMapping("/first-administrator")
 @NotACommand(NotACommand.Reason.SECRET_LINK)

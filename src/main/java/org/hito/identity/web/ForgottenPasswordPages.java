@@ -21,7 +21,7 @@ import org.springframework.web.bind.annotation.ResponseBody;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** For whoever forgot the password: a link by mail, or whom to ask for one. */
+/** The forgotten-password page and endpoint. They mail a reset link, or say whom to ask for one. */
 @Controller
 @OpenToFirms
 @NotACommand(NotACommand.Reason.SIGN_IN)

@@ -13,11 +13,11 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 import org.springframework.util.function.SingletonSupplier;
 
-/** Names the person that is signed in on top of every page. */
+/** Provides the signed-in person for the header of every page. */
 @Component
 class FrameOfPerson implements FramePerson {
 
-    /** Spoken like a role; an account has none of that name. */
+    /** Displayed like a role, although no such role exists. */
     private static final String OF_FIRM = "FIRM";
 
     private final People people;

@@ -14,7 +14,7 @@ import org.springframework.security.core.context.SecurityContext;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.web.filter.OncePerRequestFilter;
 
-/** Reads the person of a session anew with every request, so that a role taken or a person disabled counts at once. */
+/** Reloads the session's person on every request, so that removing a role or disabling an account takes effect at once. */
 class FreshPersonFilter extends OncePerRequestFilter {
 
     private final People people;

@@ -13,8 +13,8 @@ import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandl
 import org.springframework.web.util.ServletRequestPathUtils;
 
 /**
- * Paths that a controller answers, whatever the method. Only those ask a stranger to sign in: every other path is 404 to
- * everybody, so that nothing is learned from a redirect.
+ * Matches the paths that a controller handles, with any HTTP method. Only these redirect an anonymous user to sign-in. All
+ * other paths return 404 to everyone, so that a redirect reveals nothing.
  */
 @Component
 class KnownPages implements RequestMatcher {

@@ -3,12 +3,15 @@ package org.hito.identity.web;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.servlet.ModelAndView;
 
-/** Where a link leads that has ended. Whoever opens it from the mail again wants to come in, and is shown how. */
+/**
+ * Builds the page for a link that is no longer valid. It also shows how to sign in, which is what people want when they
+ * reopen the mail.
+ */
 public final class LinkGone {
 
     private LinkGone() {}
 
-    /** @param why key of the text that says why it has ended and what helps */
+    /** @param why the message key of the text that says why the link is invalid and what to do */
     public static ModelAndView page(String why, Object... args) {
         ModelAndView page = new ModelAndView("identity/link-gone", "why", why).addObject("args", args);
         page.setStatus(HttpStatus.NOT_FOUND);

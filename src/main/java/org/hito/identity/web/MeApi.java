@@ -16,7 +16,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Who the caller is. */
+/** The REST endpoint for the caller's own account, roles and seats. */
 @RestController
 @OpenToFirms
 class MeApi {
@@ -31,7 +31,7 @@ class MeApi {
         this.firms = firms;
     }
 
-    /** @param firm of which the person sees what is its own, and nothing else */
+    /** @param firm for a firm's account, the only firm whose data it can see */
     record Me(
             UUID id,
             String username,

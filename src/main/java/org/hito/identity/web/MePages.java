@@ -20,7 +20,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** My data, my password. */
+/** The current user's profile page and password change. */
 @Controller
 @RequestMapping("/me")
 @OpenToFirms
@@ -50,7 +50,7 @@ class MePages {
         return filled(new ModelAndView("identity/me"));
     }
 
-    /** Whoever reloads the answer to a form, or changes its language, comes back here. */
+    /** Redirects to the profile if the user reloads the form's response or switches its language. */
     @GetMapping("/password")
     String back() {
         return "redirect:/me";

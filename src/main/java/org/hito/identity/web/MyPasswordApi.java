@@ -28,7 +28,7 @@ class MyPasswordApi {
         this.accounts = accounts;
     }
 
-    /** @param token of the link that an administrator has made */
+    /** @param token the secret of the link that an administrator created */
     record ByLink(@Secret @Nullable String token, @Secret @Nullable String password) {}
 
     @PostMapping("/api/new-password")

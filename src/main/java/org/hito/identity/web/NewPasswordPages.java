@@ -71,7 +71,7 @@ class NewPasswordPages {
         }
     }
 
-    /** Whoever was invited for a firm may want no account, nor further mails. */
+    /** Lets a person invited for a firm decline the account and further mails. */
     @PostMapping("/decline")
     String decline(@RequestParam(defaultValue = "") @Secret String token, RedirectAttributes redirect) {
         accounts.decline(token);

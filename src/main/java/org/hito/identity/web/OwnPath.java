@@ -9,14 +9,14 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
 import org.springframework.web.util.UriComponentsBuilder;
 
-/** Where somebody goes after signing in: a path of this application, never another place. */
+/** Determines the page to open after sign-in. It is always a path of this application, which prevents open redirects. */
 public final class OwnPath {
 
     public static final String HOME = "/";
 
     private OwnPath() {}
 
-    /** The page that was asked for, with its query. */
+    /** The requested path, with its query string. */
     static String asked(HttpServletRequest request) {
         String query = request.getQueryString();
         return Paths.asked(request) + (query == null ? "" : "?" + query);
@@ -41,7 +41,7 @@ public final class OwnPath {
                         .toUriString();
     }
 
-    /** The path itself if it is one of ours, otherwise the start page. */
+    /** Returns the path if it is local to this application, otherwise the start page. */
     public static String checked(@Nullable String path) {
         if (path == null || !path.startsWith("/") || path.startsWith("//") || path.indexOf('\\') >= 0) {
             return HOME;

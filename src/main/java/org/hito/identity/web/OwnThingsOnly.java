@@ -20,7 +20,7 @@ import org.springframework.web.servlet.HandlerInterceptor;
 import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
-/** For people of firms there is what is {@link OpenToFirms} and nothing else. Their start page is that of their firm. */
+/** Restricts firm accounts to handlers marked {@link OpenToFirms}. Their start page is their firm's page. */
 @Component
 class OwnThingsOnly implements HandlerInterceptor, WebMvcConfigurer {
 

@@ -17,7 +17,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** People, for administrators; auditors may read. */
+/** The REST endpoints for user accounts, for administrators. Auditors may read. */
 @RestController
 @RequestMapping("/api/people")
 class PeopleApi {

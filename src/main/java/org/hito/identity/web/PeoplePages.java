@@ -37,7 +37,7 @@ import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
 
-/** People, for administrators; auditors may read. */
+/** The pages for user accounts, for administrators. Auditors may read. */
 @Controller
 @RequestMapping("/people")
 class PeoplePages {
@@ -61,7 +61,7 @@ class PeoplePages {
         return List.of(Role.values());
     }
 
-    /** An auditor sees the same pages without their forms, and so does everybody on a day of the past. */
+    /** The forms are hidden from auditors, and from everyone on pages with an as-of date. */
     @ModelAttribute("mayChange")
     boolean mayChange() {
         return commands.permits(AddPerson.class, None.NONE);
@@ -147,7 +147,7 @@ class PeoplePages {
         }
     }
 
-    /** Whoever reloads the answer to a form, or changes its language, comes back to the person. */
+    /** Redirects to the person's page if the user reloads the form's response or switches its language. */
     @GetMapping({"/{id}/password-link", "/{id}/password"})
     String back(@PathVariable UUID id) {
         return "redirect:/people/" + id;
@@ -171,7 +171,7 @@ class PeoplePages {
         }
     }
 
-    /** Shown by this answer and not by a redirect: what passes through a redirect is kept in the session. */
+    /** Shows the link in this response rather than after a redirect, because flash attributes are stored in the session. */
     private ModelAndView withLink(UUID id) {
         String path = commands.run(MakePasswordLink.class, Target.of(id)).path();
         return person(id)

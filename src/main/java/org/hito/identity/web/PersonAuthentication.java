@@ -10,7 +10,7 @@ import org.springframework.security.authentication.AbstractAuthenticationToken;
 import org.springframework.security.core.GrantedAuthority;
 import org.springframework.security.core.authority.SimpleGrantedAuthority;
 
-/** A person who has shown a password, a token or a session. Sessions keep it without authorities. */
+/** A person authenticated by password, token or session. It is stored in the session without authorities. */
 public final class PersonAuthentication extends AbstractAuthenticationToken {
 
     @Serial
@@ -24,12 +24,12 @@ public final class PersonAuthentication extends AbstractAuthenticationToken {
         super.setAuthenticated(true);
     }
 
-    /** As kept in a session. */
+    /** The form that is stored in the session. */
     static PersonAuthentication toKeep(PersonView person) {
         return new PersonAuthentication(new SignedInPerson(person.id(), person.username(), null), List.of());
     }
 
-    /** For one request, with the roles of this moment as authorities. */
+    /** The form for one request, with the person's current roles as authorities. */
     public static PersonAuthentication now(PersonView person, @Nullable UUID token) {
         return new PersonAuthentication(
                 new SignedInPerson(person.id(), person.username(), token),

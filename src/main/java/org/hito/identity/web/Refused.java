@@ -5,7 +5,7 @@ import org.hito.identity.FieldsRefused;
 import org.hito.platform.InvalidData;
 import org.springframework.web.servlet.ModelAndView;
 
-/** The page of a form again, with what is wrong. */
+/** Shows a form again with its validation errors. */
 public final class Refused {
 
     private Refused() {}

@@ -27,19 +27,19 @@ import org.springframework.security.web.savedrequest.NullRequestCache;
 import org.springframework.security.web.util.matcher.AndRequestMatcher;
 
 /**
- * The doors of the application, first match first: what needs nobody, the API by token, the pages by session. A chain
- * decides whether somebody is signed in; what that person may do is decided behind it.
+ * The Spring Security filter chains, in matching order: public paths, the REST API with tokens, and pages with sessions. A
+ * chain only authenticates; permissions are checked behind it.
  */
 @Configuration(proxyBeanMethods = false)
 class SecurityChains {
 
     private static final String[] OPEN = {
-        // the secret in the address says which action it opens
+        // the secret in the URL identifies the action
         "/progress/*",
-        // the secret in the address says which question it opens
+        // the secret in the URL identifies the question
         "/firms/*",
         "/firms/*/stop",
-        // the secret in the address says whose consent it is
+        // the secret in the URL identifies the consent
         "/consents/*",
         "/consents/*/stop",
         "/assets/**",
@@ -51,14 +51,14 @@ class SecurityChains {
         "/v3/api-docs.yaml",
         "/swagger-ui.html",
         "/api-docs",
-        // the secret in the address says whose days they are
+        // the secret in the URL identifies the calendar's owner
         "/calendar/personal/*",
-        // what was approved for everybody
+        // content approved for publication
         "/public",
         "/public/**"
     };
 
-    /** There is no other way in: names and passwords are read by the sign-in page and by {@code POST /api/tokens}. */
+    /** Disables all other authentication. Only the sign-in page and {@code POST /api/tokens} accept usernames and passwords. */
     @Bean
     AuthenticationManager noOtherWayIn() {
         return authentication -> {
@@ -71,7 +71,7 @@ class SecurityChains {
         return new HttpSessionSecurityContextRepository();
     }
 
-    /** In a cookie, so that showing a form to a stranger costs no session. */
+    /** Stores the CSRF token in a cookie, so that showing a form to an anonymous user creates no session. */
     @Bean
     CsrfTokenRepository csrfTokenRepository() {
         CookieCsrfTokenRepository tokens = new CookieCsrfTokenRepository();
@@ -145,7 +145,7 @@ class SecurityChains {
             SecurityContextRepository contexts,
             CsrfTokenRepository csrfTokens) {
         XorCsrfTokenRequestAttributeHandler masked = new XorCsrfTokenRequestAttributeHandler();
-        // Read at once, not when the page draws its form: by then the headers may be on their way.
+        // Load the token eagerly: when the form is rendered, the headers may already have been sent.
         masked.setCsrfRequestAttributeName(null);
         return http.headers(SecurityHeaders::write)
                 .securityContext(context -> context.securityContextRepository(contexts))

@@ -7,7 +7,7 @@ import org.springframework.security.web.header.writers.CrossOriginOpenerPolicyHe
 import org.springframework.security.web.header.writers.CrossOriginResourcePolicyHeaderWriter.CrossOriginResourcePolicy;
 import org.springframework.security.web.header.writers.ReferrerPolicyHeaderWriter.ReferrerPolicy;
 
-/** What every answer tells the browser. A controller that sets one of these headers itself is left in peace. */
+/** Adds the security headers to every response. A header that a controller sets itself is not overwritten. */
 final class SecurityHeaders {
 
     private static final String CONTENT = String.join(
@@ -23,7 +23,7 @@ final class SecurityHeaders {
             "base-uri 'none'",
             "manifest-src 'self'");
 
-    /** The page of the OpenAPI document brings its own styles along; its scripts are held to the same rule as all others. */
+    /** The OpenAPI page needs its inline styles. Its scripts follow the same policy as all others. */
     private static final String OF_API_PAGE = CONTENT.replace("style-src 'self'", "style-src 'self' 'unsafe-inline'");
 
     private static final Pattern MODEL_EDITOR = Pattern.compile("/model-releases/[^/]+/edit");

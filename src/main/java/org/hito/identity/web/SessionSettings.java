@@ -8,12 +8,15 @@ import org.springframework.session.jdbc.JdbcIndexedSessionRepository;
 import org.springframework.session.jdbc.PostgreSqlJdbcIndexedSessionRepositoryCustomizer;
 import org.springframework.session.jdbc.config.annotation.web.http.EnableJdbcHttpSession;
 
-/** Sessions live in the database: they outlast a restart and count on every node. */
+/** Stores HTTP sessions in the database, so that they survive a restart and are shared by all instances. */
 @Configuration(proxyBeanMethods = false)
 @EnableJdbcHttpSession
 class SessionSettings {
 
-    /** Reading a page is nothing to wait for the disk for: that a session goes on is kept once a minute, or more often where it is short. */
+    /**
+     * Updates the last access time only once a minute, or more often for short sessions, so that reading a page need not
+     * wait for a disk write.
+     */
     private static final String NOW_AND_THEN =
             """
             UPDATE %TABLE_NAME% s SET session_id = now.id, last_access_time = now.at, max_inactive_interval = now.idle,
@@ -23,7 +26,7 @@ class SessionSettings {
               OR (s.session_id, s.max_inactive_interval, s.principal_name) IS DISTINCT FROM (now.id, now.idle, now.person))
             """;
 
-    /** Of two requests that write the same attribute at once, as a double click sends them, the later one counts. */
+    /** If two requests write the same attribute at once, as after a double click, the later one wins. */
     @Bean
     PostgreSqlJdbcIndexedSessionRepositoryCustomizer laterAttributeCounts() {
         return new PostgreSqlJdbcIndexedSessionRepositoryCustomizer();

@@ -25,11 +25,11 @@ import org.springframework.security.web.context.SecurityContextRepository;
 import org.springframework.security.web.csrf.CsrfTokenRepository;
 import org.springframework.stereotype.Component;
 
-/** Begins and ends the session of this browser, whichever door somebody came in by, and puts it on record. */
+/** Starts and ends the browser session for every sign-in method, and writes the audit entry. */
 @Component
 public class Sessions {
 
-    /** Where somebody goes who has to show more than a password. */
+    /** The page for the second factor. */
     public static final String SECOND_STEP = "/sign-in/passkey";
 
     private static final String PROVIDER = Sessions.class.getName() + ".provider";
@@ -63,10 +63,10 @@ public class Sessions {
     }
 
     /**
-     * Somebody came by an account elsewhere.
+     * A sign-in through an identity provider.
      *
-     * @param name of the provider, as people know it
-     * @param goesOn the provider, where the session there can be ended too; else null
+     * @param name the provider's display name
+     * @param goesOn the provider's id if its session can be ended too, otherwise null
      */
     public record Elsewhere(String name, @Nullable String goesOn) implements Serializable {
 
@@ -75,7 +75,7 @@ public class Sessions {
     }
 
     /**
-     * Who has shown a password and not yet the rest; to everything else still a stranger.
+     * A person who has passed the first factor but not the second, and is still anonymous everywhere else.
      *
      * @param method null after a mailed link
      */
@@ -86,7 +86,10 @@ public class Sessions {
         private static final long serialVersionUID = 1;
     }
 
-    /** Whether browsers use passkeys at this address: by https or on the same machine, and by a name, not by a number. */
+    /**
+     * Whether browsers support passkeys at this address: over HTTPS or on localhost, and with a host name rather than an IP
+     * address.
+     */
     public static boolean knowPasskeys(HttpServletRequest request) {
         String host = request.getServerName();
         return !NUMBER.matcher(host).matches() && (request.isSecure() || host.endsWith("localhost"));
@@ -97,8 +100,8 @@ public class Sessions {
     }
 
     /**
-     * The person is in; or, where a second factor is asked for, is led to {@link #SECOND_STEP} by the next page, whatever that is.
-     * Callers need to know nothing of it.
+     * Signs the person in. If a second factor is required, the next page redirects to {@link #SECOND_STEP} instead; callers
+     * need not handle that.
      */
     public void begin(
             PersonView person,
@@ -127,7 +130,7 @@ public class Sessions {
         }
     }
 
-    /** Where to go after {@link #begin}: the page that was asked for, by way of the second step if one is needed. */
+    /** The page to open after {@link #begin}: the requested one, preceded by the second factor if that is needed. */
     public String next(@Nullable String to, HttpServletRequest request) {
         return half(request).isPresent() ? OwnPath.leadingTo(SECOND_STEP, to) : OwnPath.checked(to);
     }
@@ -137,7 +140,7 @@ public class Sessions {
         return second.stream().anyMatch(it -> it.askedOf(person, true) && !it.has(person.id()));
     }
 
-    /** Who has to show a second factor in this browser, for a while. */
+    /** The person whose second factor is pending in this browser. This state expires after a short time. */
     public Optional<PersonView> halfIn(HttpServletRequest request) {
         return half(request).flatMap(it -> people.find(it.person)).filter(PersonView::enabled);
     }
@@ -149,12 +152,12 @@ public class Sessions {
                 .isPresent();
     }
 
-    /** Whoever was half in has shown the rest. */
+    /** Completes the sign-in after the second factor. */
     public void complete(PersonView person, HttpServletRequest request, HttpServletResponse response) {
         enter(person, half(request).map(HalfIn::elsewhere).orElse(null), CheckMethod.PASSKEY, request, response);
     }
 
-    /** A session that was there before is thrown away with its id, so that nobody can hand out one beforehand. */
+    /** Discards any existing session and its id, to prevent session fixation. */
     void enter(
             PersonView person,
             @Nullable Elsewhere elsewhere,
@@ -179,7 +182,7 @@ public class Sessions {
         }
     }
 
-    /** Where a session of this person goes on that can be ended too. */
+    /** The identity provider at which this person's session can also be ended, or null. */
     @Nullable
     String provider(HttpServletRequest request) {
         HttpSession session = request.getSession(false);

@@ -8,7 +8,7 @@ import org.springframework.http.HttpMethod;
 import org.springframework.security.core.AuthenticationException;
 import org.springframework.security.web.AuthenticationEntryPoint;
 
-/** Leads a stranger to the sign-in page and remembers in its address where he wanted to go; programs get 401. */
+/** Redirects an anonymous user to the sign-in page, with the requested page in the URL. API clients get 401. */
 class SignInEntryPoint implements AuthenticationEntryPoint {
 
     private final ProblemAnswers answers;

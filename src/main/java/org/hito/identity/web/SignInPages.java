@@ -100,7 +100,7 @@ class SignInPages {
             @RequestParam @Nullable String to,
             HttpServletRequest request,
             HttpServletResponse response) {
-        // here everybody may be anybody, with a passkey or without
+        // Demo mode lets anyone sign in as any demo person, without a passkey.
         sessions.enter(signIn.asDemoPerson(username), null, null, request, response);
         return "redirect:" + OwnPath.checked(to);
     }

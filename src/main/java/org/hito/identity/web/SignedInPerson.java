@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.security.core.AuthenticatedPrincipal;
 
 /**
- * Who is signed in, and nothing that could grow old: roles are read with every request.
+ * The principal of a signed-in person. It holds nothing that can become stale: roles are read on every request.
  *
- * @param token id of the token that was shown, or null in a session
+ * @param token the id of the API token used, or null in a session
  */
 public record SignedInPerson(UUID personId, String username, @Nullable UUID token)
         implements PersonPrincipal, AuthenticatedPrincipal, Serializable {

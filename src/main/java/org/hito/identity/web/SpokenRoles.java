@@ -5,7 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import org.hito.identity.SeatsOfPerson.HeldSeat;
 
-/** Roles that follow from seats: a chair is a member too. */
+/** Derives the displayed roles from a person's seats. A chair is also a member. */
 final class SpokenRoles {
 
     private SpokenRoles() {}

@@ -5,7 +5,7 @@ import org.hito.platform.CommunityProfile;
 import org.springframework.web.bind.annotation.ControllerAdvice;
 import org.springframework.web.bind.annotation.ModelAttribute;
 
-/** Times on the pages about people are those of the community. */
+/** Gives the people pages the community's time zone for displaying times. */
 @ControllerAdvice(assignableTypes = {PeoplePages.class, MePages.class})
 class ZoneOfCommunity {
 

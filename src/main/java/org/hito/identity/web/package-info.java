@@ -1,6 +1,6 @@
 /**
- * How people and programs come in: the filter chains of the whole application, sign-in, tokens, and the pages about
- * people. What a signed-in person may do is decided by the use cases, never here.
+ * Authentication: the application's security filter chains, sign-in, tokens and the user account pages. Permissions are
+ * checked by the use cases, never here.
  */
 @NullMarked
 package org.hito.identity.web;

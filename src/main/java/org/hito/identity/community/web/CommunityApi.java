@@ -15,7 +15,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.multipart.MultipartFile;
 
-/** What the community has decided about itself, for administrators; auditors may read. */
+/** The REST endpoints for the community's settings, for administrators. Auditors may read. */
 @RestController
 @RequestMapping("/api/community")
 class CommunityApi {

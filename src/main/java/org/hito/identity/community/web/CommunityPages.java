@@ -34,7 +34,7 @@ import org.springframework.web.multipart.MultipartFile;
 import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** The page of the community: each setting with what it means, and who changed what. */
+/** The community settings page: each setting with its explanation, and the history of changes. */
 @Controller
 @RequestMapping("/community")
 class CommunityPages {
@@ -58,7 +58,7 @@ class CommunityPages {
         this.form = form;
     }
 
-    /** Values in words. */
+    /** Formats setting values for display. */
     public final class Words {
 
         private final Locale language;
@@ -70,7 +70,7 @@ class CommunityPages {
                     settled.stream().collect(Collectors.toMap(Community.Settled::name, Community.Settled::choices));
         }
 
-        /** "Compuertas entre dos: de «No» a «Sí»"; of pictures only that there is another. */
+        /** Describes a change, e.g. "Compuertas entre dos: de «No» a «Sí»". For an image, it says only that it changed. */
         public String change(Community.SettingDecided change) {
             String setting = change.setting();
             String title = String.valueOf(texts.getMessage("CommunitySetting." + setting, null, setting, language));
@@ -94,7 +94,7 @@ class CommunityPages {
                     : first;
         }
 
-        /** The name of what was chosen, or what was written. */
+        /** The label of the chosen option, or the typed text. */
         public String of(String setting, String value) {
             return Stream.concat(
                             choices.getOrDefault(setting, List.of()).stream(),
@@ -109,7 +109,10 @@ class CommunityPages {
             return choice.name() == null ? of(choice.value()) : choice.name();
         }
 
-        /** A value without a text is what somebody wrote; nothing is said as such, and a number with its thousands apart. */
+        /**
+         * Returns the value's label, or the typed text if it has none. An empty value gets a placeholder, and a number gets
+         * thousands separators.
+         */
         public String of(String value) {
             if (value.matches("\\d{1,18}")) {
                 return NumberFormat.getIntegerInstance(language).format(Long.parseLong(value));
@@ -119,7 +122,7 @@ class CommunityPages {
                     : String.valueOf(texts.getMessage("SettingValue." + value, null, value, language));
         }
 
-        /** What becomes of a colour on light and dark pages. */
+        /** Parses a colour, for its preview on light and dark pages. */
         public @Nullable Colour colour(String value) {
             return Colour.read(value).orElse(null);
         }
@@ -130,7 +133,7 @@ class CommunityPages {
         return page(language, Map.of(), Map.of());
     }
 
-    /** @param typed what was sent and refused, which is shown again */
+    /** @param typed the rejected input, which is shown again */
     private ModelAndView page(Locale language, Map<String, String> typed, Map<String, String> wrong) {
         List<Community.Settled> settled = community.settled();
         Map<String, List<Community.Settled>> parts = settled.stream()
@@ -146,7 +149,7 @@ class CommunityPages {
                 .addObject("words", new Words(language, settled));
     }
 
-    /** All together, whichever button was pressed, so that nothing typed is lost. */
+    /** Saves all settings, whichever button was pressed, so that no input is lost. */
     @PostMapping
     @NotACommand(value = NotACommand.Reason.UPLOAD, api = "PUT /api/community/{setting}")
     ModelAndView decide(
@@ -207,7 +210,7 @@ class CommunityPages {
         return new ModelAndView(PAGE);
     }
 
-    /** Whoever reloads the answer to a picture, or changes its language, comes back to the page. */
+    /** Redirects to the settings page if the user reloads the upload's response or switches its language. */
     @GetMapping("/logo")
     String back() {
         return PAGE;

@@ -14,7 +14,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
 
-/** Colour and logo of the community, for whoever sees any page. What stands under an address never changes. */
+/** Serves the community's colour stylesheet and logo publicly. The content of a URL never changes. */
 @Controller
 @RequestMapping("/public/look")
 class LookFiles {
@@ -28,7 +28,7 @@ class LookFiles {
         this.logos = logos;
     }
 
-    /** The variables of {@code base.css} and {@code public.css} that a colour decides. */
+    /** The variables of {@code base.css} and {@code public.css} that depend on the brand colour. */
     @Timeless
     @GetMapping("/{colour}.css")
     ResponseEntity<byte[]> colour(@PathVariable String colour) {

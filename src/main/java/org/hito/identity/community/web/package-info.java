@@ -1,4 +1,4 @@
-/** The page and the endpoints of the community. */
+/** The page and REST endpoints for the community's settings. */
 @NullMarked
 package org.hito.identity.community.web;
 

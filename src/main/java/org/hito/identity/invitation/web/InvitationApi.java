@@ -22,7 +22,10 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Invitations, for administrators; auditors may read. Whoever has the link of one takes it up. */
+/**
+ * The REST endpoints for invitations, for administrators. Auditors may read, and anyone with an invitation's link may accept
+ * it.
+ */
 @RestController
 @RequestMapping("/api/invitations")
 class InvitationApi {

@@ -37,7 +37,7 @@ import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
 
-/** Invitations, for administrators; auditors may read. */
+/** The invitation pages, for administrators. Auditors may read. */
 @Controller
 @RequestMapping("/invitations")
 class InvitationPages {
@@ -135,7 +135,7 @@ class InvitationPages {
         }
     }
 
-    /** Whoever reloads the answer to a form, or changes its language, comes back to the list. */
+    /** Redirects to the list if the user reloads the form's response or switches its language. */
     @GetMapping("/{id}/again")
     String back(@PathVariable UUID id) {
         return LIST;
@@ -153,7 +153,7 @@ class InvitationPages {
                 redirect);
     }
 
-    /** A link is shown by this answer and not by a redirect: what passes through a redirect is kept in the session. */
+    /** Shows the link in this response rather than after a redirect, because flash attributes are stored in the session. */
     private ModelAndView told(Sent sent, Model model, RedirectAttributes redirect) {
         if (sent.path() == null) {
             redirect.addFlashAttribute("notice", "identity.invitation.sent");

@@ -25,7 +25,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.ModelAndView;
 
-/** Where the link of an invitation leads: a password, or an account elsewhere, and the person is in. */
+/** The page behind an invitation link. The person sets a password or links an external account, and is signed in. */
 @Controller
 @RequestMapping("/invitation")
 @OpenToFirms
@@ -63,7 +63,7 @@ class TakingUpPages {
         }
     }
 
-    /** Whoever came in by the link and opens it again in the same browser is in. */
+    /** Handles a link that is no longer valid. A person who accepted it and reopens it in the same browser is still signed in. */
     @ExceptionHandler
     ModelAndView gone(NotFound gone, HttpServletRequest request) {
         String token = Objects.requireNonNullElse(request.getParameter("token"), "");

@@ -1,4 +1,4 @@
-/** Invitations as administrators send them and as the invited take them up. */
+/** The pages and REST endpoints for sending and accepting invitations. */
 @NullMarked
 package org.hito.identity.invitation.web;
 

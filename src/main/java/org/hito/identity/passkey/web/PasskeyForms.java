@@ -20,7 +20,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Forms that a device answers: what it is asked goes into the page and is kept in the session, for one answer. */
+/** Prepares and reads WebAuthn forms. The challenge goes into the page and the session, and is valid for one response. */
 @Component
 class PasskeyForms {
 
@@ -36,17 +36,17 @@ class PasskeyForms {
         this.passkeys = passkeys;
     }
 
-    /** A page on which a passkey can be made. */
+    /** Adds the options for creating a passkey to the page. */
     ModelAndView toMake(ModelAndView page, PersonView person, HttpServletRequest request) {
         return asking(page, ceremony.toMake(person, site(request)), request);
     }
 
-    /** A page on which a passkey is to be shown. */
+    /** Adds the options for authenticating with a passkey to the page. */
     ModelAndView toShow(ModelAndView page, PersonView person, HttpServletRequest request) {
         return asking(page, ceremony.toShow(person, site(request)), request);
     }
 
-    /** Whether the answer was right. */
+    /** Registers the passkey. Returns whether the response was valid. */
     boolean made(PersonView person, String credential, String label, HttpServletRequest request) {
         return asked(request, PublicKeyCredentialCreationOptions.class)
                 .map(it -> passkeys.add(
@@ -58,7 +58,7 @@ class PasskeyForms {
                 .orElse(false);
     }
 
-    /** Whether it was one of that person's. */
+    /** Whether the response proves a passkey of that person. */
     boolean shown(PersonView person, String credential, HttpServletRequest request) {
         return asked(request, PublicKeyCredentialRequestOptions.class)
                 .map(it -> passkeys.shown(

@@ -19,7 +19,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.ModelAndView;
 
-/** After the password: a passkey is shown, or made where one is demanded and the person has none yet. */
+/** The second sign-in step. After the password, the person uses a passkey, or creates one if it is required and missing. */
 @Controller
 @RequestMapping(Sessions.SECOND_STEP)
 @OpenToFirms

@@ -1,4 +1,4 @@
-/** Passkeys in the browser: added and removed, shown when signing in, and taken away where a device is lost. */
+/** The pages for adding and removing passkeys, signing in with one, and resetting them after a device is lost. */
 @NullMarked
 package org.hito.identity.passkey.web;
 

@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Lets somebody who has shown to be a person here, by a session or by an invitation, sign in by an account elsewhere from now on.
- * A page calls {@link #ways} and shows a link for each; {@link AccountJoined} tells when one was gone to its end. Whoever is not
- * signed in as that person is so then. That a mail address is the same joins nothing.
+ * Starts linking an external account to a person who is identified by a session or an invitation. A page calls {@link #ways}
+ * and shows a link for each provider; {@link AccountJoined} is published on success. The browser is then signed in as that
+ * person. A matching mail address alone never links an account.
  */
 @Component
 public class JoinAccount {
@@ -29,14 +29,14 @@ public class JoinAccount {
         this.providers = providers;
     }
 
-    /** Good in this browser only, so that nobody is led by a link of somebody else. */
+    /** Valid only in this browser, so that nobody can be tricked into following another person's link. */
     private record Leave(String secret, UUID person) implements Serializable {
 
         @Serial
         private static final long serialVersionUID = 1;
     }
 
-    /** Empty where no provider is set up. */
+    /** Empty if no provider is configured. */
     public List<Way> ways(UUID person, HttpServletRequest request) {
         if (providers.names().isEmpty()) {
             return List.of();
@@ -50,7 +50,7 @@ public class JoinAccount {
         return providers.ways("join", leave.secret);
     }
 
-    /** To whom the account is joined that this browser comes back with. */
+    /** The person to whom the account is linked when this browser returns from the provider. */
     Optional<UUID> person(@Nullable String secret, HttpServletRequest request) {
         HttpSession session = request.getSession(false);
         return session != null && session.getAttribute(LEAVE) instanceof Leave leave && leave.secret.equals(secret)

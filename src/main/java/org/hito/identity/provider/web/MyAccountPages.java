@@ -12,7 +12,7 @@ import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 
-/** By which accounts elsewhere I sign in. */
+/** The page of the current user's linked accounts at identity providers. */
 @Controller
 @RequestMapping("/me/accounts")
 @OpenToFirms

@@ -8,7 +8,10 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** By which accounts elsewhere the caller signs in. One is joined in a browser only, by signing in there. */
+/**
+ * The REST endpoint that lists the caller's linked accounts. An account can be linked only in a browser, by signing in at
+ * its provider.
+ */
 @RestController
 @RequestMapping("/api/me/accounts")
 @OpenToFirms

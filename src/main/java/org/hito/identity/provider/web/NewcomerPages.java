@@ -19,7 +19,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** Who signed in at a provider and is nobody here, for administrators; auditors may read. */
+/** The page of people who signed in at an identity provider and have no account, for administrators. Auditors may read. */
 @Controller
 @RequestMapping("/newcomers")
 class NewcomerPages {

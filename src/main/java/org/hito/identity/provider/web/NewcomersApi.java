@@ -7,7 +7,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Who signed in at a provider and is nobody here, for administrators; auditors may read. */
+/** The REST endpoint for people who signed in at an identity provider and have no account, for administrators and auditors. */
 @RestController
 @RequestMapping("/api/newcomers")
 class NewcomersApi {

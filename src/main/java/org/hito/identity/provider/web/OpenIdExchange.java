@@ -32,8 +32,8 @@ import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
 import org.springframework.web.util.UriComponentsBuilder;
 
 /**
- * Talks OpenID Connect with a provider, by Spring Security: state, nonce and proof key, then signature, issuer, audience and times of
- * what it says. Nothing that it hands out is kept.
+ * Runs the OpenID Connect code flow with Spring Security. It checks state, nonce and PKCE, then the token's signature,
+ * issuer, audience and times. The provider's tokens are not stored.
  */
 @Component
 @ConditionalOnOAuth2ClientRegistrationProperties
@@ -51,9 +51,9 @@ class OpenIdExchange {
     }
 
     /**
-     * What has to be known when the browser comes back, in types that outlast another version of Spring.
+     * The state needed when the browser returns, in types whose serialised form survives a Spring upgrade.
      *
-     * @param address to which the browser goes
+     * @param address the URL to which the browser is redirected
      */
     record Question(String address, String client, String back, String state, HashMap<String, Object> secrets)
             implements Serializable {
@@ -74,9 +74,9 @@ class OpenIdExchange {
     }
 
     /**
-     * @param other whether the provider asks for another account instead of taking the one that is open
+     * @param other whether the provider should ask for another account instead of using the signed-in one
      * @param fresh whether the provider must authenticate the person again
-     * @param request to {@link ProviderPages#WAY} with the id of a provider behind it
+     * @param request a request to {@link ProviderPages#WAY} followed by a provider's id
      */
     Question ask(String provider, boolean other, boolean fresh, HttpServletRequest request) {
         ClientRegistration client = client(provider);
@@ -112,8 +112,8 @@ class OpenIdExchange {
     }
 
     /**
-     * @param said the parameters with which the browser came back
-     * @throws OAuth2AuthenticationException where anything is not as it has to be
+     * @param said the parameters of the callback request
+     * @throws OAuth2AuthenticationException if any check fails
      */
     ProvenAccount prove(String provider, Question question, Map<String, String> said) {
         String code = said.get("code");
@@ -136,7 +136,7 @@ class OpenIdExchange {
         return new ProvenAccount(provider, issuer.toString(), subject, user.getClaims());
     }
 
-    /** Where a session at the provider is ended; not every provider has such a place. */
+    /** The provider's logout URL, if it has one. */
     Optional<URI> end(String provider) {
         ClientRegistration client = client(provider);
         return Optional.ofNullable(

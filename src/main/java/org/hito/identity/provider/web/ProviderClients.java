@@ -15,8 +15,8 @@ import org.springframework.security.oauth2.client.registration.ClientRegistratio
 import org.springframework.security.oauth2.client.registration.ClientRegistrationRepository;
 
 /**
- * The providers by Spring's own settings. Spring asks each of them at the start and does not start without an answer; here the first
- * who signs in does, so that people with a password come in while a provider is away.
+ * Builds the OAuth client registrations from Spring's standard properties. Spring would contact each provider at startup and
+ * fail without a response. Here discovery waits for the first sign-in, so password sign-in works while a provider is down.
  */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnOAuth2ClientRegistrationProperties
@@ -25,7 +25,7 @@ class ProviderClients {
 
     private static final String BACK = "{baseUrl}/login/oauth2/code/{registrationId}";
 
-    /** @param checked says what is missing in the settings, before Spring stumbles over it */
+    /** @param checked reports missing settings before Spring fails on them */
     @Bean
     ClientRegistrationRepository clientRegistrationRepository(Providers checked, OAuth2ClientProperties settings) {
         return new AskedLate(settings);

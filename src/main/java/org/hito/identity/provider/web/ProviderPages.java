@@ -35,8 +35,8 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 import org.springframework.web.servlet.view.RedirectView;
 
 /**
- * The way to a provider and back. Links lead there and not forms, because the policy of our pages lets forms end here only; state and
- * proof key see to it that the browser that comes back is the one that went.
+ * Redirects to an identity provider and handles its callback. Pages use links rather than forms, because the content
+ * security policy allows only local form targets. State and PKCE ensure that the returning browser is the one that started.
  */
 @Controller
 @OpenToFirms
@@ -48,7 +48,7 @@ class ProviderPages {
     private static final Logger LOG = LoggerFactory.getLogger(ProviderPages.class);
     private static final String BEGUN = ProviderPages.class.getName();
 
-    /** So long a stranger may take at the provider. */
+    /** How long an anonymous user may take at the provider. */
     private static final Duration PATIENCE = Duration.ofMinutes(20);
 
     private final OpenIdExchange exchange;
@@ -86,8 +86,8 @@ class ProviderPages {
     }
 
     /**
-     * @param joining to whom the account is joined, or null where somebody just signs in
-     * @param check a signed-in person proves their identity again
+     * @param joining the person to whom the account is linked, or null for a plain sign-in
+     * @param check whether a signed-in person is proving their identity again
      */
     private record Begun(
             String provider, OpenIdExchange.Question question, String to, @Nullable UUID joining, boolean check)
@@ -160,7 +160,7 @@ class ProviderPages {
                 : join(begun.joining, account, request, response, redirect);
     }
 
-    /** Ends what goes on at the provider, so that nobody else comes in by it at the same machine. */
+    /** Ends the session at the provider, so that the next user of the computer cannot sign in with it. */
     @GetMapping(WAY + "/{provider}/leave")
     ModelAndView leave(@PathVariable String provider) {
         return exchange.end(provider)

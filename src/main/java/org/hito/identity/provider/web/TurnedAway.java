@@ -12,13 +12,13 @@ import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
 import org.springframework.web.servlet.ModelAndView;
 
-/** The page for whoever did not get in by a provider: why, and what to do about it. */
+/** Builds the page that explains why a sign-in through an identity provider failed and what to do. */
 @Component
 class TurnedAway {
 
     private static final int ASKED = 3;
 
-    /** By the word that the texts begin with. */
+    /** The HTTP status by reason, which is also the prefix of its texts. */
     private static final Map<String, HttpStatus> REASONS = Map.of(
             "away", HttpStatus.SERVICE_UNAVAILABLE,
             "cancelled", HttpStatus.OK,
@@ -28,7 +28,7 @@ class TurnedAway {
             "refused", HttpStatus.FORBIDDEN,
             "taken", HttpStatus.CONFLICT);
 
-    /** Where somebody may have come with the wrong one of several accounts. */
+    /** The reasons for which signing in with another account may help. */
     private static final Set<String> OTHERS_HELP = Set.of("closed", "newcomer");
 
     private final People people;
@@ -51,7 +51,7 @@ class TurnedAway {
                         OTHERS_HELP.contains(reason) ? ProviderPages.WAY + "/" + provider + "?other=true" : null);
     }
 
-    /** Somebody whom the provider knows and nobody here: told by name whom to ask. */
+    /** The page for a user who has no Hito account. It names the administrators to contact. */
     ModelAndView newcomer(ProvenAccount account) {
         return page("newcomer", account.provider())
                 .addObject("account", account.label())

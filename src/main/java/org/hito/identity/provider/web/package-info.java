@@ -1,4 +1,4 @@
-/** The way to a provider and back, and the pages about accounts elsewhere. */
+/** The redirect to and callback from an identity provider, and the pages for linked accounts. */
 @NullMarked
 package org.hito.identity.provider.web;
 
