@@ -2,9 +2,12 @@ package org.hito.initiative;
 
 import java.util.UUID;
 
-/** Dossiers of initiatives that are closed to one who sees the rest; implemented by the module that knows of conflicts of interest. */
+/**
+ * Hides an initiative's dossiers from a user who can see the rest of it. Implemented by the module that handles conflicts of
+ * interest.
+ */
 public interface ClosedDossiers {
 
-    /** Whether the acting person, who sits in a deciding body, may open none of the initiative. */
+    /** Whether the current user, a member of a deciding body, may open none of the initiative's dossiers. */
     boolean areClosed(UUID initiative);
 }

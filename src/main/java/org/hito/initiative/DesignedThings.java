@@ -3,9 +3,12 @@ package org.hito.initiative;
 import java.util.List;
 import java.util.UUID;
 
-/** What phase III designed and does not exist yet; implemented by the module that founds it. */
+/**
+ * Reports the bodies and posts that phase III designed but that are not founded yet. Implemented by the module that founds
+ * them.
+ */
 public interface DesignedThings {
 
-    /** A sentence for each, by its key in {@code i18n}. */
+    /** One message key in {@code i18n} for each missing item. */
     List<String> missing(UUID initiative);
 }

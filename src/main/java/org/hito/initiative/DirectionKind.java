@@ -1,9 +1,9 @@
 package org.hito.initiative;
 
-/** How somebody comes to direct an initiative in the place of its director. */
+/** Whether a person replaces an initiative's director temporarily or permanently. */
 public enum DirectionKind {
-    /** Until a day, or until the director is back. */
+    /** An acting director, until a date or until the director returns. */
     STAND_IN,
-    /** For good. */
+    /** A permanent successor. */
     SUCCESSOR
 }

@@ -5,13 +5,13 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Somebody else directs an initiative from now on. Published in the transaction that passes it on.
+ * Published in the transaction that hands an initiative to another director.
  *
- * @param director the director before this change, even if somebody stood in
- * @param from who did until now
- * @param to who does
- * @param kind null where the director is back
- * @param until last day of whoever stands in, or null
+ * @param director the permanent director before this change, even if there was an acting director
+ * @param from who directed until now
+ * @param to who directs from now on
+ * @param kind null if the director returns
+ * @param until the acting director's last day, or null
  */
 public record DirectionPassed(
         UUID initiative, UUID director, UUID from, UUID to, @Nullable DirectionKind kind, @Nullable LocalDate until) {}

@@ -12,13 +12,13 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Who was named to direct initiatives in the place of whom, and when. */
+/** Stores the history of initiatives' acting directors and successors: who replaced whom, and when. */
 @Component
 public class Directions {
 
     /**
-     * @param until last day that was meant, of whoever stood in
-     * @param ended when it was over, or null while it lasts and for good
+     * @param until the planned last day of an acting director
+     * @param ended when the replacement ended; null while it lasts, and for a successor
      */
     public record Direction(
             UUID initiative,
@@ -53,7 +53,7 @@ public class Directions {
                 .list();
     }
 
-    /** Times in which somebody stood in, by initiative: what that person did there was done for the director. */
+    /** The terms of acting directors in these initiatives. Their actions in those terms count as done for the director. */
     public List<Direction> standIns(Collection<UUID> initiatives) {
         return initiatives.isEmpty()
                 ? List.of()
@@ -63,7 +63,7 @@ public class Directions {
                         .list();
     }
 
-    /** For whom somebody acted in an initiative at that moment, if for anybody else. */
+    /** The director for whom the person was acting in the initiative at that moment, if any. */
     public static Optional<UUID> actedFor(List<Direction> standIns, UUID initiative, UUID person, Instant at) {
         return standIns.stream()
                 .filter(it -> it.initiative().equals(initiative) && it.covers(person, at))
@@ -71,7 +71,7 @@ public class Directions {
                 .findFirst();
     }
 
-    /** Who registered an initiative and directed it first. */
+    /** The first director, who registered the initiative. */
     public UUID first(Initiative initiative) {
         return of(initiative.id()).stream()
                 .filter(it -> it.kind() == DirectionKind.SUCCESSOR)
@@ -80,7 +80,7 @@ public class Directions {
                 .orElse(initiative.director());
     }
 
-    /** Those for whom somebody stands in although the day is over. */
+    /** The initiatives whose acting director's last day has passed. */
     List<UUID> over(LocalDate today) {
         return jdbc.sql("SELECT id FROM initiative WHERE stand_in_until < ? ORDER BY id")
                 .param(today)

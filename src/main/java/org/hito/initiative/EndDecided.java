@@ -2,9 +2,9 @@ package org.hito.initiative;
 
 import java.util.UUID;
 
-/** What is known of the end of an initiative before it has ended; told by the module that runs its years. */
+/** Reports whether an initiative is being closed. Implemented by the module that runs its operating years. */
 public interface EndDecided {
 
-    /** Whether its council has decided to close it, and that is still being done. */
+    /** Whether the council has decided to close the initiative and the closure is still in progress. */
     boolean of(UUID initiative);
 }

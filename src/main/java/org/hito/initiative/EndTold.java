@@ -3,15 +3,15 @@ package org.hito.initiative;
 import java.time.LocalDate;
 import java.util.Optional;
 
-/** Tells how an initiative ended that was closed in order; implemented by the module that ends it. */
+/** Summarises the orderly closure of an initiative. Implemented by the module that closes initiatives. */
 public interface EndTold {
 
     /**
-     * @param farewell what it leaves behind
-     * @param path of the page that says what became of each thing
+     * @param farewell what the initiative leaves behind
+     * @param path the page that shows what became of each item
      */
     record Told(LocalDate on, String farewell, String path) {}
 
-    /** For somebody who sees the initiative. */
+    /** The caller must check that the user can see the initiative. */
     Optional<Told> end(Initiative initiative);
 }

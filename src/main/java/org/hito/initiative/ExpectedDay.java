@@ -3,9 +3,9 @@ package org.hito.initiative;
 import java.time.LocalDate;
 import java.util.Optional;
 
-/** Whoever reckons when milestones are to be expected implements this, so that a plan can be held against it. */
+/** Forecasts the date of an initiative's next milestone, for comparison with the plan. Implemented by the forecasting module. */
 public interface ExpectedDay {
 
-    /** Of the milestone of the running phase; empty where none runs, and where nobody can say. */
+    /** The expected date of the current phase's milestone. Empty if no phase is running or there is no forecast. */
     Optional<LocalDate> of(Initiative initiative);
 }

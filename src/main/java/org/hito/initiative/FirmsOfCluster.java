@@ -5,13 +5,13 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import org.hito.platform.PlainName;
 
-/** Which institutions are firms of the cluster of an initiative; implemented by the module that keeps its actors. */
+/** Determines which institutions are firms in an initiative's cluster. Implemented by the module that stores its participants. */
 public interface FirmsOfCluster {
 
-    /** As the register names them, in alphabetical order. */
+    /** The firms' names in the directory, in alphabetical order. */
     List<String> names(UUID initiative);
 
-    /** The same firms, by all that the register ever called them. */
+    /** The same firms, under all their current and former names. */
     KnownFirms known(UUID initiative);
 
     default Predicate<String> of(UUID initiative) {
@@ -19,7 +19,7 @@ public interface FirmsOfCluster {
         return institution -> known.named(institution).isPresent();
     }
 
-    /** One spelling for all of a name that differ in case, accents, spaces, punctuation or legal form. */
+    /** Normalises a name by ignoring case, accents, spaces, punctuation and legal form. */
     static String plain(String name) {
         return PlainName.withoutLegalForm(name).replace(" ", "");
     }

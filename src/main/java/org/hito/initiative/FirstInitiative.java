@@ -5,7 +5,7 @@ import org.springframework.core.annotation.Order;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Somebody who directs registers an initiative: councils meet about initiatives. */
+/** The setup step in which a director registers the first initiative, so that a council has something to meet about. */
 @Component
 @Order(30)
 class FirstInitiative implements FirstStep {

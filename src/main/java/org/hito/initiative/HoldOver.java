@@ -2,5 +2,8 @@ package org.hito.initiative;
 
 import java.util.UUID;
 
-/** The day has come to which an operating initiative was held; whoever leads holds ends this one. Published in a transaction. */
+/**
+ * Published in a transaction when an operating initiative's hold reaches its end date. The module that manages holds then
+ * ends it.
+ */
 public record HoldOver(UUID initiative) {}

@@ -15,8 +15,9 @@ import org.springframework.data.relational.core.mapping.MappedCollection;
 import org.springframework.data.relational.core.mapping.Table;
 
 /**
- * A cluster initiative: an organised effort of firms, government and academia of a region (Q1, Q2). It guards its own life:
- * a phase begins only when the milestone before it stands approved, and phase IV only after the official launch (Q12).
+ * A cluster initiative: an organised effort of a region's firms, government and academia (Q1, Q2). The aggregate enforces
+ * its life cycle: a phase begins only after the previous milestone is approved, and phase IV only after the official launch
+ * (Q12).
  */
 @Table("initiative")
 public class Initiative {
@@ -130,10 +131,10 @@ public class Initiative {
     }
 
     /**
-     * One whose life began elsewhere.
+     * Creates an initiative that began before it was imported into Hito.
      *
-     * @param passed milestones that it has behind it, in order
-     * @param launched day of its official launch, or null before it
+     * @param passed when its past milestones were decided, in order
+     * @param launched the day of its official launch, or null if it is not launched yet
      */
     static Initiative broughtIn(
             UUID id,
@@ -149,10 +150,10 @@ public class Initiative {
     }
 
     /**
-     * Where it stood when it came here was told wrongly: it is to enter its phase again.
+     * Corrects the progress that was entered at import. The initiative must then enter its phase again.
      *
-     * @param days of all milestones, in order: when they were decided elsewhere, or are planned
-     * @param passed moments of those decided elsewhere
+     * @param days the dates of all milestones, in order: decided before the import, or planned
+     * @param passed when the imported milestones were decided
      */
     public void stoodElsewhere(List<LocalDate> days, List<Instant> passed, @Nullable LocalDate launched) {
         mustWork();
@@ -173,19 +174,19 @@ public class Initiative {
         launchedOn = launched;
     }
 
-    /** The day of a milestone that was decided before it came here was told wrongly. */
+    /** Corrects the date of a milestone that was decided before the import. */
     public void decidedElsewhere(Phase phase, LocalDate day, Instant at) {
         if (milestone(phase).broughtIn()) {
             replace(Milestone.broughtIn(phase, day, at));
         }
     }
 
-    /** The same of its official launch. */
+    /** Corrects the date of an official launch that took place before the import. */
     public void launchedElsewhere(LocalDate day) {
         launchedOn = day;
     }
 
-    /** What it is called and about was registered wrongly. */
+    /** Corrects the name, economic activity and territory. */
     public void describe(String rightName, String activity, String nameOfActivity, String where) {
         name = rightName;
         economicActivity = activity;
@@ -193,11 +194,11 @@ public class Initiative {
         territory = where;
     }
 
-    /** Begins or, after a return, takes up a phase again; the number of the round that its submission will have. */
+    /** Begins a phase, or resumes it after a return. Returns the round number of its next submission. */
     public int enter(Phase entered) {
         mustNotBe(InitiativeStatus.CLOSED, InitiativeStatus.OPERATING);
-        // The milestone before may be under vote again, because a condition lapsed, while the phase is taken up after a
-        // return.
+        // When a phase is resumed after a return, the previous milestone may be under vote again because a condition
+        // lapsed.
         boolean ready = phase == entered
                 || entered.previous()
                         .map(before -> milestone(before).status().approved())
@@ -215,7 +216,7 @@ public class Initiative {
         return milestone(entered).round() + 1;
     }
 
-    /** The phase's work goes before the council; its number of submissions rises. */
+    /** Submits the phase's work to the council and increments its number of submissions. */
     public void submit(Phase submitted) {
         mustWork();
         MilestoneStatus now = milestone(submitted).status();
@@ -231,7 +232,7 @@ public class Initiative {
         replace(milestone(submitted).submitted());
     }
 
-    /** A condition of its approval lapsed: the milestone goes before the council again, and whatever runs goes on. */
+    /** Sends the milestone to the council again because a condition of its approval lapsed. Running work continues. */
     public void reopen(Phase reopened) {
         mustNotBe(InitiativeStatus.CLOSED);
         MilestoneStatus now = milestone(reopened).status();
@@ -241,7 +242,7 @@ public class Initiative {
         replace(milestone(reopened).submitted());
     }
 
-    /** The council's resolution. A rejection closes the initiative, unless it operates already. */
+    /** Records the council's decision. A rejection closes the initiative, unless it is already operating. */
     public void decided(Phase decided, MilestoneStatus outcome, Instant at) {
         MilestoneStatus now = milestone(decided).status();
         if (now != MilestoneStatus.SUBMITTED && now != MilestoneStatus.HELD) {
@@ -262,7 +263,7 @@ public class Initiative {
         replace(milestone(submitted).standing(MilestoneStatus.PENDING));
     }
 
-    /** The round on a milestone was adjourned, or taken up again. */
+    /** Records that the round on a milestone was adjourned or resumed. */
     public void adjourned(Phase submitted, boolean held) {
         replace(milestone(submitted).standing(held ? MilestoneStatus.HELD : MilestoneStatus.SUBMITTED));
     }
@@ -319,7 +320,7 @@ public class Initiative {
         return exclusion;
     }
 
-    /** Gives a milestone that is not yet approved another planned date; the date before. */
+    /** Changes the planned date of a milestone that is not yet approved, and returns the previous date. */
     public LocalDate replan(Phase replanned, LocalDate date) {
         mustBePlannable(replanned);
         LocalDate before = milestone(replanned).planned();
@@ -327,7 +328,7 @@ public class Initiative {
         return before;
     }
 
-    /** Refuses where the date of this milestone can be planned no more. */
+    /** Throws if this milestone's planned date can no longer be changed. */
     public void mustBePlannable(Phase planned) {
         mustNotBe(InitiativeStatus.CLOSED, InitiativeStatus.OPERATING);
         if (milestone(planned).status().approved()) {
@@ -335,7 +336,7 @@ public class Initiative {
         }
     }
 
-    /** Somebody does the director's work up to that day, which is included. */
+    /** Names an acting director up to and including that day. */
     void standIn(UUID person, LocalDate until) {
         mustNotBe(InitiativeStatus.CLOSED);
         standIn = person;
@@ -357,7 +358,10 @@ public class Initiative {
         return milestones.get(of.ordinal());
     }
 
-    /** Is the running phase past its planned date, and its milestone not yet approved? While it rests nothing is late. */
+    /**
+     * Whether the current phase is past its planned date and its milestone is not yet approved. An initiative on hold is
+     * never late.
+     */
     public boolean late(LocalDate today) {
         return late(status, phase == null ? null : milestone(phase), today);
     }
@@ -370,7 +374,7 @@ public class Initiative {
                 && running.planned().isBefore(today);
     }
 
-    /** Whether it operates or did, so that there are years to look at. */
+    /** Whether it is or was operating, and so has operating years. */
     public boolean hasOperated() {
         return status == InitiativeStatus.OPERATING
                 || statusBeforeHold == InitiativeStatus.OPERATING
@@ -428,12 +432,12 @@ public class Initiative {
         return territory;
     }
 
-    /** Whose initiative it is, also while somebody stands in. */
+    /** The permanent director, even while there is an acting director. */
     public UUID director() {
         return director;
     }
 
-    /** Who does the director's work until {@link #standInUntil}, or null while the director does. */
+    /** The acting director until {@link #standInUntil}, or null if there is none. */
     public @Nullable UUID standIn() {
         return standIn;
     }
@@ -442,22 +446,22 @@ public class Initiative {
         return standInUntil;
     }
 
-    /** Who does the director's work now. */
+    /** The acting director if there is one, otherwise the director. */
     public UUID directing() {
         return standIn == null ? director : standIn;
     }
 
-    /** The director and whoever stands in: what binds one of them binds the other. */
+    /** The director and any acting director. A restriction on one applies to both. */
     public Set<UUID> directors() {
         return standIn == null ? Set.of(director) : Set.of(director, standIn);
     }
 
-    /** The body that decides its milestones, or null where the community has none yet. */
+    /** The body that decides its milestones, or null if the community has none yet. */
     public @Nullable UUID body() {
         return body;
     }
 
-    /** The council of nine that advises it and reads its dossiers, or null while it has none (Q31). */
+    /** The nine-member advisory council, which reads its dossiers, or null if it has none (Q31). */
     public @Nullable UUID advisoryBody() {
         return advisoryBody;
     }

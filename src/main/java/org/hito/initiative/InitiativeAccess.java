@@ -26,27 +26,27 @@ import org.springframework.stereotype.Component;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Who sees an initiative, and how much of it. For anybody who sees nothing it does not exist: {@link NotFound}, the same as
- * for an unknown id.
+ * Decides who may see an initiative, and how much of it. A user who may see nothing gets {@link NotFound}, as for an unknown
+ * id.
  */
 @Component
 public class InitiativeAccess {
 
-    /** How much somebody sees of an initiative. */
+    /** How much of an initiative a user may see. */
     public enum Sight {
-        /** Everything and everybody: the auditor. */
+        /** Everything, for auditors. */
         AUDIT,
-        /** All of it, drafts included: its director, professional and secretary. */
+        /** Everything, including drafts, for its director, professional and secretary. */
         TEAM,
-        /** Register, submitted dossiers and rounds, no drafts: members of the deciding body. */
+        /** The registration data, submitted dossiers and rounds, but no drafts, for members of the deciding body. */
         BODY,
-        /** Register and submitted dossiers, neither rounds nor history: its advisory council. */
+        /** The registration data and submitted dossiers, but no rounds or history, for its advisory council. */
         ADVISER,
-        /** Its name only: the administrator. */
+        /** Only its name, for administrators. */
         NAME,
         NONE;
 
-        /** Of the work only what was submitted. */
+        /** Whether only submitted work is visible. */
         public boolean submittedOnly() {
             return this == BODY || this == ADVISER;
         }
@@ -65,7 +65,10 @@ public class InitiativeAccess {
     /** The ids of all initiatives for which {@link #SEEN} holds. */
     public static final String ALL_SEEN = "SELECT i.id FROM initiative i WHERE " + seen("") + " AND " + NOT_ANNULLED;
 
-    /** Whether there is any initiative of which {@link #SEEN} holds: asked once, so that for whoever has none nothing is gone through. */
+    /**
+     * The condition that {@link #SEEN} holds for any initiative. It is evaluated once, so that no rows are scanned for a
+     * user who sees none.
+     */
     public static final String SEES_ANY =
             "(:audit OR cardinality(:bodies) > 0 OR cardinality(:teams) > 0 OR :manyTeams)";
 
@@ -92,9 +95,9 @@ public class InitiativeAccess {
     }
 
     /**
-     * Few teams are named, many are looked up.
+     * A user's teams are passed as an array if they are few, and found by a subquery otherwise.
      *
-     * @param apart keeps PostgreSQL from reading them all beforehand, for a list that ends early
+     * @param apart stops PostgreSQL from reading them all in advance, for a list that ends early
      */
     private static String seen(String apart) {
         return """
@@ -125,7 +128,7 @@ public class InitiativeAccess {
         return bind(statement).param("bodies", new UUID[0]);
     }
 
-    /** The initiative, if the acting person sees more than its name. */
+    /** Returns the initiative if the current user sees more than its name. */
     public Initiative visible(UUID id) {
         return past.there("initiative", "id", id, () -> seen(id));
     }
@@ -151,7 +154,10 @@ public class InitiativeAccess {
         return MORE_THAN_NAME.contains(sight(initiative));
     }
 
-    /** The initiative, if the acting person sees drafts and running work: team and auditor; 403 for its council. */
+    /**
+     * Returns the initiative if the current user may see drafts and work in progress, as its team and auditors do. Its
+     * council gets 403.
+     */
     public Initiative atWork(UUID id) {
         Initiative initiative = visible(id);
         if (sight(initiative).submittedOnly()) {
@@ -160,14 +166,14 @@ public class InitiativeAccess {
         return initiative;
     }
 
-    /** The initiative, if the acting person has this part in it; 403 for others who see it. */
+    /** Returns the initiative if the current user has this team role in it. Others who can see it get 403. */
     public Initiative as(UUID id, TeamRole role) {
         Initiative initiative = visible(id);
         permission(initiative, role).require();
         return initiative;
     }
 
-    /** Leave for whoever has this part in it. */
+    /** Granted if the current user has this team role in the initiative. */
     public Permission permission(Initiative initiative, TeamRole role) {
         UUID person = people.current().id();
         boolean has =
@@ -175,7 +181,7 @@ public class InitiativeAccess {
         return Permission.granted().unless(!has, () -> notYourPart(initiative.id(), role));
     }
 
-    /** What those read who do not have this part; a director for whom somebody stands in reads who does it, and until when. */
+    /** The error for a user without this team role. A director who has an acting director is shown who that is and until when. */
     public NotAllowed notYourPart(UUID id, TeamRole role) {
         Initiative initiative = initiatives.get(id);
         UUID standIn = initiative.standIn();
@@ -190,7 +196,7 @@ public class InitiativeAccess {
                 : new NotAllowed("problem.not-your-part." + role);
     }
 
-    /** Today, also of an initiative as it stood: whoever advises or decides on it no longer sees none of its past. */
+    /** Uses today's access, even with an as-of date: a former adviser or council member cannot see the initiative's past. */
     public Sight sight(Initiative initiative) {
         return PastMoment.read() == null
                 ? sightNow(initiative)
@@ -202,7 +208,7 @@ public class InitiativeAccess {
         return sight(initiative, person, () -> team.has(initiative.id(), person.id()));
     }
 
-    /** Of several at once, by their ids. */
+    /** The same for several initiatives, by id. */
     public Map<UUID, Sight> sights(Collection<Initiative> several) {
         return PastMoment.read() == null
                 ? sightsNow(several)

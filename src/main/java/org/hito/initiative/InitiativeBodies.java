@@ -11,7 +11,7 @@ import org.hito.audit.record.RecordType;
 import org.hito.audit.record.TrailedRows;
 import org.springframework.stereotype.Component;
 
-/** Logs and compares which bodies decide on an initiative and advise it. */
+/** Writes an initiative's deciding and advisory bodies to the audit log, and compares the stored values with it. */
 @Component
 public class InitiativeBodies implements RecordDeclaration {
 
@@ -29,7 +29,7 @@ public class InitiativeBodies implements RecordDeclaration {
         return List.of(RecordType.withoutTable("initiative-bodies").comparedBy(this::comparisons));
     }
 
-    /** An entry by which one of them may be another. */
+    /** Adds both bodies to an audit entry whose event may have changed them. */
     public static TrailEntry told(TrailEntry entry, Initiative now) {
         return entry.with(DECIDES, Objects.toString(now.body(), null))
                 .with(ADVISES, Objects.toString(now.advisoryBody(), null));

@@ -9,12 +9,12 @@ import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
 import org.springframework.web.util.UriComponentsBuilder;
 
 /**
- * Initiatives to choose one from, in a filter.
+ * The options of an initiative filter.
  *
- * @param options all that there are, by name; where these are too many, those that were looked for and the one that is chosen
- * @param many there are too many to choose from a list: they are looked for first
- * @param called words of the name or reference by which they were looked for, or empty
- * @param chosen the one that is chosen already
+ * @param options all initiatives, by name; if there are too many, only the search results and the selected one
+ * @param many whether there are too many for a list, so that the user must search first
+ * @param called the search terms for the name or reference, or empty
+ * @param chosen the selected initiative
  */
 public record InitiativeChoice(List<Option> options, boolean many, String called, @Nullable UUID chosen) {
 
@@ -24,7 +24,7 @@ public record InitiativeChoice(List<Option> options, boolean many, String called
         return options.isEmpty() && !many;
     }
 
-    /** Those that the words found besides the chosen one. */
+    /** The search results, without the selected initiative. */
     public List<Option> found() {
         return called.isEmpty()
                 ? List.of()
@@ -32,9 +32,10 @@ public record InitiativeChoice(List<Option> options, boolean many, String called
     }
 
     /**
-     * Where the words found a single one, it is chosen by them: the page as it was asked for, with that one instead of the words.
+     * If the search found exactly one initiative, returns the requested URL with that initiative in place of the search
+     * terms.
      *
-     * @param path of the page
+     * @param path the page's path
      */
     public Optional<String> withTheOnly(String path) {
         List<Option> found = found();

@@ -10,11 +10,11 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Component;
 
-/** Finds what a filter offers to choose from; of thousands of initiatives it reads no more than somebody looks through. */
+/** Loads the options of an initiative filter. It reads only as many as a user can look through, even if there are thousands. */
 @Component
 public class InitiativeChoices {
 
-    /** Ours. */
+    /** Hito's own choice. */
     static final int MOST = 100;
 
     private final JdbcClient jdbc;
@@ -26,15 +26,15 @@ public class InitiativeChoices {
     }
 
     /**
-     * Those of which the acting person sees more than the name.
+     * The initiatives of which the current user sees more than the name.
      *
-     * @param rest one more condition over {@code initiative i}, begins with AND, or empty
+     * @param rest an extra SQL condition on {@code initiative i} that begins with AND, or empty
      */
     public InitiativeChoice seen(String rest, @Nullable UUID chosen, @Nullable String called) {
         return of(InitiativeAccess.SEEN + rest, access::bind, chosen, called);
     }
 
-    /** @param condition over {@code initiative i}; {@code bind} gives it what it asks for */
+    /** @param condition an SQL condition on {@code initiative i}; {@code bind} sets its parameters */
     public InitiativeChoice of(
             String condition, UnaryOperator<StatementSpec> bind, @Nullable UUID chosen, @Nullable String called) {
         List<Option> all = read(condition, bind, MOST + 1);

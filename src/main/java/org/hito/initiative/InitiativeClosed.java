@@ -2,5 +2,5 @@ package org.hito.initiative;
 
 import java.util.UUID;
 
-/** An initiative is over, whatever ended it: it was withdrawn, or its council rejected a milestone. Published in the transaction. */
+/** Published in the transaction that closes an initiative for any reason, such as withdrawal or a rejected milestone. */
 public record InitiativeClosed(UUID initiative) {}

@@ -2,5 +2,5 @@ package org.hito.initiative;
 
 import java.util.UUID;
 
-/** An initiative that operated was closed as its council had decided; that it is closed and withdrawn is told next. */
+/** Published when an operating initiative is closed as its council decided. The closed and withdrawn events follow. */
 public record InitiativeEndedInOrder(UUID initiative) {}

@@ -2,5 +2,5 @@ package org.hito.initiative;
 
 import java.util.UUID;
 
-/** The council has approved how the initiative is organised: milestone III stands. Published in the transaction of the decision. */
+/** Published in the transaction in which the council approves milestone III, the initiative's organisation. */
 public record InitiativeFormalised(UUID initiative) {}

@@ -6,15 +6,15 @@ import org.hito.initiative.InitiativeAccess.Sight;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What stands above every page of an initiative, whichever module the page belongs to: header and sections, drawn by {@code
- * templates/initiative/frame.html}.
+ * The header and section navigation on every page of an initiative, in any module. Rendered by
+ * {@code templates/initiative/frame.html}.
  *
- * @param status a constant that has a text {@code status.<CONSTANT>}
- * @param director as people call that person
- * @param standIn who directs it until {@code standInUntil}, as people call that person, or null
- * @param endedOn its last day, or null while it goes on
- * @param closing whether its council has decided to close it, and that is still being done
- * @param demo invented for the demonstration
+ * @param status a constant with the text {@code status.<CONSTANT>}
+ * @param director the director's display name
+ * @param standIn the display name of the acting director until {@code standInUntil}, or null
+ * @param endedOn its last day, or null if it is not closed
+ * @param closing whether its council has decided to close it and the closure is in progress
+ * @param demo whether it is demo data
  */
 public record InitiativeFrame(
         UUID id,

@@ -14,7 +14,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 import org.springframework.util.function.SingletonSupplier;
 
-/** Makes the frame of an initiative's pages for the acting person, and its line of phases. */
+/** Builds the header, navigation and phase progress line of an initiative's pages for the current user. */
 @Component
 public class InitiativeFrames {
 
@@ -43,7 +43,7 @@ public class InitiativeFrames {
         this.pages = SingletonSupplier.of(() -> pages.stream().toList());
     }
 
-    /** The frame, if the acting person sees more than the name of the initiative; 404 otherwise. */
+    /** Returns the frame if the current user sees more than the initiative's name, and 404 otherwise. */
     public InitiativeFrame of(UUID id) {
         return of(access.visible(id));
     }
@@ -78,7 +78,7 @@ public class InitiativeFrames {
                 .orElse("");
     }
 
-    /** The way of the initiative with today's mark on it. */
+    /** The initiative's progress through its phases, with today marked. */
     public PhaseLine line(Initiative initiative) {
         return line(initiative.status(), initiative.milestones(), initiative.phase(), initiative.registeredAt());
     }
@@ -107,7 +107,7 @@ public class InitiativeFrames {
         return status == InitiativeStatus.ON_HOLD ? resting(line) : line;
     }
 
-    /** Nothing is late while it rests. */
+    /** Removes the late marks, because nothing is late during a hold. */
     private static PhaseLine resting(PhaseLine line) {
         return new PhaseLine(
                 line.legs().stream()

@@ -2,5 +2,5 @@ package org.hito.initiative;
 
 import java.util.UUID;
 
-/** The initiative is on hold; work on it rests until {@link InitiativeResumed}. Published in the holding transaction. */
+/** Published in the transaction that puts an initiative on hold. Work pauses until {@link InitiativeResumed}. */
 public record InitiativeHeld(UUID initiative) {}

@@ -21,13 +21,16 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Component;
 
-/** The initiatives that the acting person sees, by name, filtered and paged by key: one statement and one for the names of people. */
+/**
+ * Lists the initiatives that the current user may see, sorted by name, with filters and keyset paging. It runs one query for
+ * the rows and one for people's names.
+ */
 @Component
 public class InitiativeList {
 
     private static final String ORDER = " ORDER BY lower(i.name), i.id";
 
-    /** Milestones are looked up for the rows that are shown, once these are known. */
+    /** Milestones are joined only to the rows of the page, after these are selected. */
     private static final String ROWS =
             """
             SELECT i.id, i.reference, i.name, lower(i.name) AS sort_name, i.status, i.phase, i.director, i.stand_in, i.stand_in_until, i.demo, i.exclusion, i.registered_at,
@@ -72,10 +75,10 @@ public class InitiativeList {
     }
 
     /**
-     * What is asked for; nulls and false leave a side open.
+     * The list's criteria. Null and false do not restrict.
      *
-     * @param text words of the name, reference, activity or territory, accents and case do not matter
-     * @param mine only those to whose team the acting person belongs
+     * @param text search terms for the name, reference, activity or territory, ignoring accents and case
+     * @param mine only initiatives in whose team the current user is
      */
     public record Filter(
             @Nullable InitiativeStatus status,
@@ -112,17 +115,17 @@ public class InitiativeList {
     }
 
     /**
-     * Who directs it, as people call them.
+     * The display names of an initiative's directors.
      *
-     * @param standIn who does so until that day, or null
+     * @param standIn the acting director until that day, or null
      */
     public record Leader(String director, @Nullable String standIn, @Nullable LocalDate until) {}
 
     /**
      * An initiative in a list.
      *
-     * @param whole false where the reader may know its name only; what else the row holds is then not to be shown
-     * @param firstPlanned the first days that were planned for the milestones, in their order
+     * @param whole false if the reader may see only its name; the other values must then not be shown
+     * @param firstPlanned the originally planned dates of the milestones, in order
      */
     public record Row(
             UUID id,
@@ -178,7 +181,7 @@ public class InitiativeList {
         return page.map(it -> it.ledBy(directors));
     }
 
-    /** Ids of the first by name that have this word, of those that the acting person sees. */
+    /** The ids of the first visible initiatives, by name, that match this search term. */
     public List<UUID> called(String word, int limit) {
         return access.bind(jdbc.sql("SELECT i.id FROM initiative i WHERE " + InitiativeAccess.SEEN
                         + " AND i.search_text LIKE ALL (:words)" + ORDER + " LIMIT :rows"))
@@ -207,7 +210,7 @@ public class InitiativeList {
         return found.stream().map(it -> it.ledBy(directors)).toList();
     }
 
-    /** Those of the acting person's teams that are late, the one whose day passed first before the others, and then those in time by name. */
+    /** The initiatives of the current user's teams: late ones first, the longest overdue on top, then the others by name. */
     public List<Row> latestOfMine(int rows) {
         if (team.rolesOf(people.current().id()).isEmpty()) {
             return List.of();
@@ -240,12 +243,12 @@ public class InitiativeList {
         return found;
     }
 
-    /** The first by name of which the acting person sees more than that. */
+    /** The first initiatives, by name, of which the current user sees more than the name. */
     public List<Row> first(int rows) {
         return rows(" AND seen.whole AND " + InitiativeAccess.SEES_ANY, query -> query, rows);
     }
 
-    /** Ids of all initiatives of which the acting person sees more than the name. */
+    /** The ids of all initiatives of which the current user sees more than the name. */
     public List<UUID> visible() {
         return ReadOnce.read(
                 new VisibleTo(people.current().id()), () -> access.bind(jdbc.sql(InitiativeAccess.ALL_SEEN))

@@ -2,5 +2,5 @@ package org.hito.initiative;
 
 import java.util.UUID;
 
-/** The initiative operates from now on. Published in the transaction of its last milestone. */
+/** Published in the transaction that approves the last milestone, when the initiative starts operating. */
 public record InitiativeOperating(UUID initiative) {}

@@ -3,7 +3,7 @@ package org.hito.initiative;
 import java.util.UUID;
 
 /**
- * An initiative stood elsewhere than was told when it came here. Published in the transaction that corrects it, before its life
- * goes on there: what had begun by itself, and does not belong there, ends.
+ * Published in the transaction that corrects the phase of an imported initiative, before its process continues in the right
+ * phase. Listeners end automatically started work that does not belong to that phase.
  */
 public record InitiativePlacedAnew(UUID initiative) {}

@@ -3,5 +3,5 @@ package org.hito.initiative;
 import java.time.Duration;
 import java.util.UUID;
 
-/** A hold has ended; whoever keeps open deadlines moves them by its length. Published in the resuming transaction. */
+/** Published in the transaction that ends a hold. Listeners postpone their open deadlines by its length. */
 public record InitiativeResumed(UUID initiative, Duration heldFor) {}

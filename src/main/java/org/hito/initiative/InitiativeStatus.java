@@ -3,7 +3,7 @@ package org.hito.initiative;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 
-/** Life of an initiative; withdrawn and rejected ones are CLOSED. */
+/** The life cycle of an initiative. Withdrawn and rejected ones are CLOSED. */
 public enum InitiativeStatus {
     REGISTERED,
     IN_CREATION,
@@ -11,12 +11,12 @@ public enum InitiativeStatus {
     OPERATING,
     CLOSED;
 
-    /** Work on tasks and votes is open: not on hold, not closed. */
+    /** Whether tasks and votes can proceed: the initiative is neither on hold nor closed. */
     public boolean atWork() {
         return this != ON_HOLD && this != CLOSED;
     }
 
-    /** Leave to work on it, for whoever may. */
+    /** Denied if the initiative is on hold or closed. Roles are not checked here. */
     public Permission work() {
         return Permission.granted().unless(!atWork(), () -> new StateMoved("problem.initiative-is." + this));
     }

@@ -2,5 +2,5 @@ package org.hito.initiative;
 
 import java.util.UUID;
 
-/** The director has withdrawn the initiative; what is open about it closes. Published in the withdrawing transaction. */
+/** Published in the transaction in which the director withdraws an initiative. Listeners close its open work. */
 public record InitiativeWithdrawn(UUID initiative) {}

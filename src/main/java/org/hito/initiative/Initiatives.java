@@ -26,7 +26,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** The register of initiatives, for use cases of other modules. Who may see one is told by {@link InitiativeAccess}. */
+/**
+ * Loads, registers and changes initiatives for the use cases of other modules. {@link InitiativeAccess} decides who may see
+ * them.
+ */
 @Component
 public class Initiatives {
 
@@ -55,7 +58,7 @@ public class Initiatives {
 
     private record InitiativeOf(UUID id) {}
 
-    /** What they are called, by id; unknown ones are left out. */
+    /** The names by id. Unknown ids are omitted. */
     public Map<UUID, String> names(Collection<UUID> ids) {
         return ids.isEmpty()
                 ? Map.of()
@@ -84,7 +87,7 @@ public class Initiatives {
 
     private record StatusOf(UUID id) {}
 
-    /** Where each of them stands; unknown ones are left out. */
+    /** The statuses by id. Unknown ids are omitted. */
     public Map<UUID, InitiativeStatus> statuses(Collection<UUID> ids) {
         return ids.isEmpty()
                 ? Map.of()
@@ -93,7 +96,7 @@ public class Initiatives {
                                 InitiativeRepository.Standing::id, it -> known(it.id(), it.status()))));
     }
 
-    /** What stands in the row, or the nearest to it. */
+    /** Parses the stored status. If it is invalid, returns the closest valid one. */
     private InitiativeStatus known(UUID id, String status) {
         return StoredWord.known(InitiativeStatus.class, status)
                 .orElseGet(() -> whole.all(List.of(id)).get(0).status());
@@ -106,7 +109,7 @@ public class Initiatives {
         return repository.atWork();
     }
 
-    /** Those of them with this name, whatever its case, accents and punctuation. */
+    /** The active initiatives with this name, ignoring case, accents and punctuation. */
     public List<Initiative> atWorkCalled(String name) {
         String plain = PlainName.of(name);
         return plain.isEmpty()
@@ -117,17 +120,17 @@ public class Initiatives {
                         .toList());
     }
 
-    /** Those that operate, on hold or not. */
+    /** The operating initiatives, including those on hold. */
     public List<UUID> operating() {
         return repository.operating();
     }
 
-    /** Those whose organisation stands approved and that are not over. */
+    /** The initiatives whose milestone III is approved and that are not closed. */
     public List<UUID> formalised() {
         return repository.formalised();
     }
 
-    /** Refuses while the initiative is on hold and once it is closed. */
+    /** Throws if the initiative is on hold or closed. */
     public void mustBeAtWork(UUID id) {
         status(id).work().require();
     }
@@ -143,10 +146,10 @@ public class Initiatives {
     }
 
     /**
-     * The same of one that lives already.
+     * Registers an initiative that began before Hito.
      *
-     * @param passed when its milestones were decided elsewhere, in order; their planned days are those days
-     * @param launched day of its official launch, or null before it
+     * @param passed when its past milestones were decided, in order; these are also their planned dates
+     * @param launched the day of its official launch, or null if it is not launched yet
      */
     @Transactional(propagation = Propagation.MANDATORY)
     public Initiative bringIn(Registration data, List<Instant> passed, @Nullable LocalDate launched, UUID director) {
@@ -179,7 +182,7 @@ public class Initiatives {
                 .with(
                         "planned",
                         data.planned().stream()
-                                // what was decided elsewhere was not planned here
+                                // Milestones decided before the import were not planned in Hito.
                                 .skip(passed.size())
                                 .map(Object::toString)
                                 .toList());
@@ -187,7 +190,7 @@ public class Initiatives {
         return initiative;
     }
 
-    /** Locks the initiative's row, changes it and stores it. Lock order: round, then initiative, then the trail. */
+    /** Locks the initiative's row, changes it and stores it. Lock order: round, then initiative, then the audit log. */
     @Transactional(propagation = Propagation.MANDATORY)
     public <T> T change(UUID id, Function<Initiative, T> change) {
         Initiative initiative = locked(id).orElseThrow(() -> new NotFound("problem.initiative-not-found"));
@@ -196,7 +199,7 @@ public class Initiatives {
         return result;
     }
 
-    /** One with a state that there is none of can be read, and nothing is built on it. */
+    /** An initiative with an invalid stored status can be read but not changed. */
     private Optional<Initiative> locked(UUID id) {
         try {
             return repository.findLocked(id);

@@ -6,10 +6,10 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Firms as the register knows them: two names, or two ids, of which one was merged into the other, are one firm.
+ * Resolves firm names and ids against the directory. Merged firms count as one firm.
  *
- * @param byName living ids by plain name, former names included
- * @param byId living ids by every id that they had
+ * @param byName current ids by normalised name, including former names
+ * @param byId current ids by every id that the firms have had
  */
 public record KnownFirms(Map<String, UUID> byName, Map<UUID, UUID> byId) {
 
@@ -19,7 +19,7 @@ public record KnownFirms(Map<String, UUID> byName, Map<UUID, UUID> byId) {
         return Optional.ofNullable(byName.get(FirmsOfCluster.plain(name)));
     }
 
-    /** The same for all names of a firm; what is none goes by its plain name. */
+    /** A key that is the same for all names of a firm. An unknown name is its own key, normalised. */
     public String key(String name) {
         return named(name).map(UUID::toString).orElseGet(() -> FirmsOfCluster.plain(name));
     }

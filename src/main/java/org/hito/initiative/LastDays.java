@@ -11,7 +11,7 @@ import org.hito.platform.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** The last day of initiatives that are over: whatever is read of them is read as on that day. */
+/** Looks up the last day of closed initiatives. Their data are shown as of that day. */
 @Component
 public class LastDays {
 
@@ -23,7 +23,7 @@ public class LastDays {
         this.calendar = calendar;
     }
 
-    /** Null while the initiative goes on. */
+    /** Null if the initiative is not closed. */
     public @Nullable LocalDate of(UUID initiative) {
         return of(initiatives.get(initiative));
     }

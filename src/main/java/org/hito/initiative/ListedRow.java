@@ -15,8 +15,8 @@ import org.hito.platform.StoredWord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A row of the list as the database gives it: without the names of those who lead, with the key by which it is sorted. Where somebody wrote a
- * state into it that there is none of, it is listed by its name alone, and nothing is to be done with it.
+ * A row of the initiative list as read from the database, with its sort key and without the directors' names. A row with an
+ * invalid stored status is listed by name only and allows no action.
  */
 record ListedRow(InitiativeList.Row row, String sortName, @Nullable UUID standIn, @Nullable LocalDate standInUntil) {
 

@@ -9,9 +9,9 @@ import org.springframework.data.relational.core.mapping.Table;
  * The milestone that closes a phase.
  *
  * @param round how often it was submitted
- * @param planned the date the director has set; nothing stops when it passes
- * @param decided when the council's resolution on its last submission was taken, or null
- * @param broughtIn passed before the initiative came here: no round of this record decided it
+ * @param planned the date that the director set; nothing stops when it passes
+ * @param decided when the council decided on its last submission, or null
+ * @param broughtIn whether it was passed before the import, so that no round in Hito decided it
  */
 @Table("initiative_milestone")
 public record Milestone(
@@ -26,7 +26,7 @@ public record Milestone(
         return new Milestone(phase, MilestoneStatus.PENDING, 0, date, null, false);
     }
 
-    /** Passed on that day, elsewhere. */
+    /** A milestone that was passed on that day, before the import. */
     static Milestone broughtIn(Phase phase, LocalDate day, Instant at) {
         return new Milestone(phase, MilestoneStatus.APPROVED, 0, day, at, true);
     }

@@ -8,15 +8,15 @@ import java.util.SortedMap;
 import org.hito.platform.WorkingDays;
 
 /**
- * The one rule for planned dates, when they are first set and whenever one moves: a milestone is planned neither before the
- * open one ahead of it nor after the open one behind it. Two may share a day; one that was reached binds nobody any more.
+ * The rule for setting and moving planned dates: a milestone cannot be planned before the previous open milestone or after
+ * the next open one. Two may share a day. A milestone that was reached no longer constrains the others.
  */
 public final class MilestonePlan {
 
     /** An open milestone and its day. */
     private record Planned(Phase phase, LocalDate day) {}
 
-    /** @param workingDays from the day before to the new one; below zero where it is earlier */
+    /** @param workingDays from the old date to the new one; negative if it moves earlier */
     public record Move(Phase phase, LocalDate from, LocalDate to, int workingDays) {}
 
     private final List<Planned> open;
@@ -25,7 +25,7 @@ public final class MilestonePlan {
         this.open = List.copyOf(open);
     }
 
-    /** The first one, as far as its days are known. */
+    /** The initial plan, from the dates known so far. */
     public static MilestonePlan first(SortedMap<Phase, LocalDate> days) {
         return new MilestonePlan(days.entrySet().stream()
                 .map(it -> new Planned(it.getKey(), it.getValue()))
@@ -47,7 +47,7 @@ public final class MilestonePlan {
                 .map(Planned::day);
     }
 
-    /** The day of the open milestone behind this one. */
+    /** The date of the next open milestone. */
     public Optional<LocalDate> latest(Phase phase) {
         return open.stream()
                 .filter(it -> it.phase().compareTo(phase) > 0)
@@ -56,9 +56,9 @@ public final class MilestonePlan {
     }
 
     /**
-     * What changes if an open milestone goes to another day.
+     * The changes caused by moving an open milestone to another day.
      *
-     * @param following whether those behind it move by the same working days
+     * @param following whether later milestones move by the same number of working days
      */
     public List<Move> moved(Phase phase, LocalDate to, boolean following, WorkingDays calendar) {
         if (open.stream().noneMatch(it -> it.phase() == phase)) {
@@ -73,7 +73,7 @@ public final class MilestonePlan {
                 moves.add(new Move(phase, it.day(), to, shift));
             } else if (following && it.phase().compareTo(phase) > 0) {
                 LocalDate shifted = calendar.plus(it.day(), shift);
-                // Days off can bring two together; they never change places.
+                // Days off can put two milestones on the same day, but never swap them.
                 last = shifted.isBefore(last) ? last : shifted;
                 moves.add(new Move(it.phase(), it.day(), last, calendar.shift(it.day(), last)));
             }
@@ -81,7 +81,7 @@ public final class MilestonePlan {
         return moves.stream().filter(it -> !it.from().equals(it.to())).toList();
     }
 
-    /** What changes if everything that is open moves by these working days. */
+    /** The changes caused by moving all open milestones by these working days. */
     public List<Move> moved(int workingDays, WorkingDays calendar) {
         return open.stream()
                 .map(it -> new Move(it.phase(), it.day(), calendar.plus(it.day(), workingDays), workingDays))

@@ -1,6 +1,6 @@
 package org.hito.initiative;
 
-/** Where a milestone stands. HELD: its round is adjourned. */
+/** The status of a milestone. HELD means that its round is adjourned. */
 public enum MilestoneStatus {
     PENDING,
     SUBMITTED,
@@ -10,7 +10,7 @@ public enum MilestoneStatus {
     HELD,
     REJECTED;
 
-    /** The work of its phase is not before the council: it can still change. */
+    /** Whether the phase's work can still change, because it is not with the council. */
     public boolean open() {
         return this == PENDING || this == RETURNED;
     }

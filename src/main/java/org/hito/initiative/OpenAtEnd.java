@@ -5,28 +5,30 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What is still open when an initiative is to end, told by the module that owns it; whoever ends it says what becomes of each. */
+/**
+ * Lists a module's items that are still open when an initiative is closed. The user who closes it decides what happens to
+ * each.
+ */
 public interface OpenAtEnd {
 
-    /** By the id of the initiative. */
     List<Open> openAtEnd(UUID initiative);
 
     /**
-     * A line of what is open.
+     * One line of the list of open items.
      *
-     * @param things that it is about, so that their own pages tell what became of them
-     * @param line in the reader's language
+     * @param things the ids of the records concerned, so that their own pages can show the outcome
+     * @param line the text, in the reader's language
      */
     record Open(List<UUID> things, String line) {
 
         private static final int LONGEST = 390;
 
-        /** Several things in one list, each as people wrote it. */
+        /** Joins several user-written texts into one list. */
         public static String list(Stream<String> told) {
             return told.map(it -> it.strip().replaceFirst("\\.$", "")).collect(Collectors.joining("; "));
         }
 
-        /** Several that one decision settles; names that do not fit are left out, and the line tells how many there are. */
+        /** Several items that one decision settles. Names that do not fit are cut off; the text gives their number. */
         public static Open of(List<UUID> things, String line) {
             return new Open(things, line.length() <= LONGEST ? line : line.substring(0, LONGEST - 1) + "…");
         }

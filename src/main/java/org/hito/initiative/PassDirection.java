@@ -18,7 +18,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Passes the direction of an initiative on: for good, until a day, and back. Who may is asked by the caller. */
+/** Hands an initiative to a successor or an acting director, or back to its director. The caller checks the permission. */
 @Component
 @Transactional(propagation = Propagation.MANDATORY)
 public class PassDirection {
@@ -51,7 +51,7 @@ public class PassDirection {
         this.clock = clock;
     }
 
-    /** Whoever stood in until now does no more. */
+    /** Names an acting director, who replaces any current one. */
     public void standIn(UUID id, UUID person, LocalDate until, String grounds) {
         Instant now = clock.instant();
         DirectionPassed passed = initiatives.change(id, initiative -> {
@@ -88,7 +88,11 @@ public class PassDirection {
         events.publishEvent(passed);
     }
 
-    /** @param grounds why before the day, or null where it has come */
+    /**
+     * Ends the acting director's term.
+     *
+     * @param grounds the reason for ending it early, or null if it has expired
+     */
     public void back(UUID id, @Nullable String grounds) {
         Instant now = clock.instant();
         initiatives
@@ -103,7 +107,7 @@ public class PassDirection {
                 .ifPresent(events::publishEvent);
     }
 
-    /** Initiatives in which somebody stands in although the last day is over. */
+    /** The initiatives whose acting director's last day has passed. */
     @Transactional(propagation = Propagation.SUPPORTS)
     public List<UUID> over() {
         return directions.over(calendar.today());

@@ -14,11 +14,11 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Every change of a planned date, so that the first plan stays in sight whatever becomes of it. */
+/** Stores every change of a milestone's planned date, so that the original plan stays visible. */
 @Component
 public class PlanChanges {
 
-    /** @param person null where it was nobody's act */
+    /** @param person null if no user made the change */
     public record PlanChange(
             UUID initiative, Phase phase, LocalDate before, LocalDate after, @Nullable UUID person, Instant at) {}
 

@@ -15,18 +15,18 @@ import org.hito.platform.WorkingDays;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** What was planned first, what became of it by whom, and whether milestones were reached in time. */
+/** Reports each milestone's original date, who changed it to what, and whether it was reached on time. */
 @Component
 public class PlanInSight {
 
-    /** @param by name of who did it, or null */
+    /** @param by the name of the user who made the change, or null */
     public record Change(LocalDate before, LocalDate after, @Nullable String by, Instant at) {}
 
     /**
-     * @param first day that was planned when the initiative was registered
-     * @param reached day of its approval, or null
-     * @param elsewhere whether it was decided before the initiative came here: then nothing was planned here, and nothing was late
-     * @param lateBy working days from the planned day to that of its approval; 0 if in time, null while it is not reached
+     * @param first the date planned when the initiative was registered
+     * @param reached the day of its approval, or null
+     * @param elsewhere whether it was decided before the import, in which case it has no plan and is never late
+     * @param lateBy working days from the planned date to the approval; 0 if on time, null if not reached yet
      */
     public record Dates(
             Phase phase,

@@ -6,10 +6,10 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What registering asks for (Q8, Q10).
+ * The data needed to register an initiative (Q8, Q10).
  *
  * @param planned four dates, one per milestone, in order
- * @param body deciding body, or null
+ * @param body the deciding body, or null
  */
 public record Registration(
         String name,

@@ -4,9 +4,9 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What became of something that was open when its initiative ended.
+ * What happened to an item that was open when its initiative closed.
  *
- * @param keeper who answers for it since, null where nobody was named
+ * @param keeper who is responsible for it now, or null if nobody was named
  */
 @Schema(name = "WhatBecameOfIt")
 public record Settled(Fate fate, @Nullable String keeper) {

@@ -14,7 +14,7 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Knows what became of each thing that was open when its initiative ended, for pages and programs that tell of the thing. */
+/** Stores and describes the outcome of each item that was open when its initiative closed, for the item's pages and the API. */
 @Component("settled")
 public class SettledThings {
 
@@ -22,7 +22,7 @@ public class SettledThings {
 
     private record Of(UUID initiative) {}
 
-    /** @param things that were open when it ended, by id and whether it is about money */
+    /** @param things the items that were open at closure, keyed by id and by whether they concern money */
     private record Told(UUID initiative, Map<String, Row> things) {}
 
     private static final Rows<Row> ROW = Rows.of(Row.class);
@@ -37,7 +37,7 @@ public class SettledThings {
         this.messages = messages;
     }
 
-    /** @param money whether it is about what is here and not spent, and not about what was still to come */
+    /** @param money whether the outcome concerns money received and not spent, rather than what was still to come */
     public void settle(UUID initiative, Collection<UUID> things, boolean money, Settled how) {
         for (UUID thing : things) {
             jdbc.sql("INSERT INTO initiative_settled (thing, money, initiative, fate, keeper) VALUES (?, ?, ?, ?, ?)")
@@ -47,7 +47,7 @@ public class SettledThings {
         }
     }
 
-    /** What became of something that was open; null while its initiative goes on. */
+    /** The outcome of an open item, or null if its initiative is not closed. */
     public @Nullable Settled of(UUID initiative, UUID thing) {
         if (initiatives.status(initiative) != InitiativeStatus.CLOSED) {
             return null;
@@ -56,12 +56,12 @@ public class SettledThings {
         return told == null ? Settled.ENDED : told;
     }
 
-    /** What somebody said of it; null where nobody had to, as of what had ended before. */
+    /** The recorded outcome, or null if none was needed, as for an item that had ended earlier. */
     public @Nullable Settled found(UUID initiative, UUID thing) {
         return found(initiative, thing, false);
     }
 
-    /** Where money went that was left; null where nobody said it. */
+    /** The recorded outcome of a contribution's remaining money, or null if there is none. */
     public @Nullable Settled money(UUID initiative, UUID contribution) {
         return found(initiative, contribution, true);
     }
@@ -94,7 +94,7 @@ public class SettledThings {
         return row == null ? null : new Settled(row.fate(), row.keeper().isEmpty() ? null : row.keeper());
     }
 
-    /** For a page that tells of things of many initiatives: what became of them is read together. */
+    /** Loads the outcomes of several initiatives in one query, for a page that lists their items. */
     public void readAhead(Collection<UUID> several) {
         ReadOnce.all(Set.copyOf(several), Of::new, Told::initiative, this::read);
     }

@@ -18,22 +18,22 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Who belongs to which initiative. */
+/** Reads and stores the team memberships of initiatives. */
 @Component
 public class Team {
 
     public record Member(UUID initiative, UUID person, TeamRole role) {}
 
     /**
-     * Who belongs to which initiative today, for statements that list what somebody may see: columns {@code initiative}, {@code person}
-     * and {@code role}. It tells of today also while the past is read.
+     * The view of today's memberships, for SQL that filters by access. Its columns are {@code initiative}, {@code person}
+     * and {@code role}. It ignores the as-of date.
      */
     public static final String TODAY = "hito_past.team_today";
 
-    /** What entries call it that tell who belongs to an initiative from then on. */
+    /** The audit entry field that lists the team after a change. */
     static final String TOLD = "team";
 
-    /** The same of since when each does, in their order. */
+    /** The audit entry field that lists since when each member belongs to the team, in the same order. */
     static final String SINCE = "teamSince";
 
     private static final int FEW = 100;
@@ -57,7 +57,7 @@ public class Team {
 
     private record TeamOf(UUID initiative) {}
 
-    /** Of several initiatives at once. */
+    /** The teams of several initiatives. */
     public List<Member> of(Collection<UUID> initiatives) {
         return jdbc.sql(
                         "SELECT initiative, person, role FROM initiative_member WHERE initiative = ANY (?) AND role <> 'SERVICE_ACCOUNT' ORDER BY role, person")
@@ -77,7 +77,8 @@ public class Team {
     private record MembershipsOf(UUID person) {}
 
     /**
-     * The same, unless they are many: who belongs to thousands of initiatives is looked up in those that a list has come to.
+     * The person's memberships, or empty if there are many. Those of a person in thousands of initiatives are looked up only
+     * for the rows that a list shows.
      */
     public Optional<List<Member>> fewOf(UUID person) {
         return past.now(() -> ReadOnce.read(new FewOf(person), () -> Optional.of(
@@ -90,7 +91,7 @@ public class Team {
 
     private record FewOf(UUID person) {}
 
-    /** The parts that the person has anywhere now. */
+    /** The team roles that the person currently has in any initiative. */
     public Set<TeamRole> rolesOf(UUID person) {
         return past.now(() -> ReadOnce.read(new RolesOf(person), () -> jdbc.sql(
                         """
@@ -105,7 +106,7 @@ public class Team {
 
     private record RolesOf(UUID person) {}
 
-    /** Whether the person has any part in it now. */
+    /** Whether the person currently has any role in the team. */
     public boolean has(UUID initiative, UUID person) {
         return fewOf(person)
                 .map(all -> all.stream().anyMatch(it -> it.initiative().equals(initiative)))
@@ -132,7 +133,7 @@ public class Team {
         return membershipsOf(person, among).stream().map(Member::initiative).collect(Collectors.toSet());
     }
 
-    /** The parts that a person has in some initiatives. */
+    /** The person's memberships in the given initiatives. */
     public List<Member> membershipsOf(UUID person, Collection<UUID> initiatives) {
         return ReadOnce.read(
                 new PartsIn(person, Set.copyOf(initiatives)),
@@ -152,7 +153,7 @@ public class Team {
                 .list();
     }
 
-    /** Adds who belongs to it by then, read anew after a change. */
+    /** Adds the current team, read again after the change, to an audit entry. */
     TrailEntry tell(TrailEntry entry, UUID initiative) {
         return entry.with(TOLD, told(initiative))
                 .with(
@@ -164,7 +165,7 @@ public class Team {
                                 .list());
     }
 
-    /** One part for another, or none. */
+    /** Replaces one of a person's team roles with another, or with none. */
     void change(UUID initiative, UUID person, TeamRole before, @Nullable TeamRole after, Instant since) {
         int held = jdbc.sql("DELETE FROM initiative_member WHERE initiative = ? AND person = ? AND role = ?")
                 .params(initiative, person, before.name())

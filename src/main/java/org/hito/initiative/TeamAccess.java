@@ -15,8 +15,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Whoever sees an initiative sees what its team records beside the tasks. Director and professional record it, as it is or leads to
- * money, while the initiative is at work; the secretary does clerical work, such as recording expenses, receipts and payments.
+ * Decides who may write the records that a team keeps outside tasks. Anyone who sees the initiative can read them. The
+ * director and professional write those that involve money, while the initiative is active. The secretary does clerical
+ * work, such as recording expenses, receipts and payments.
  */
 @Component
 public class TeamAccess {
@@ -39,7 +40,7 @@ public class TeamAccess {
         return permission(initiative.id(), initiative::status).isGranted();
     }
 
-    /** Leave to record something in an initiative, for whoever sees it. */
+    /** The permission to record something in an initiative. The caller checks that the user can see it. */
     public Permission permission(UUID initiative) {
         return permission(initiative, () -> initiatives.status(initiative));
     }
@@ -78,16 +79,16 @@ public class TeamAccess {
         return team.membershipsOf(people.current().id(), List.of(initiative));
     }
 
-    /** Refuses others than its director and professional, and everybody while it is on hold or closed. */
+    /** Throws unless the current user is the director or professional and the initiative is neither on hold nor closed. */
     public void mustRecord(UUID id) {
         access.visible(id);
         permission(id).require();
     }
 
     /**
-     * What belongs to an initiative that the acting person does not see does not exist.
+     * Treats a record as not found if the current user cannot see its initiative.
      *
-     * @param problem message key of the {@link NotFound}
+     * @param problem the message key of the {@link NotFound}
      */
     public void mustSee(UUID id, String problem) {
         if (!access.seesMoreThanName(initiatives.get(id))) {
@@ -95,7 +96,7 @@ public class TeamAccess {
         }
     }
 
-    /** Whether the acting person may read the confidential records of an initiative, as a team member or an auditor. */
+    /** Whether the current user may read the confidential records of an initiative, as a team member or an auditor. */
     public boolean readsConfidential(UUID initiative) {
         return people.current().has(Role.AUDITOR) || !memberships(initiative).isEmpty();
     }
@@ -107,7 +108,7 @@ public class TeamAccess {
     }
 
     /**
-     * Where the acting person may record something, by name.
+     * The initiatives in which the current user may record something, by name.
      *
      * @param only one of them, or null for all
      */

@@ -10,7 +10,7 @@ import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Places beside the director that an initiative at work has for nobody yet: somebody new can come in for one. */
+/** Offers the vacant professional and secretary places of active initiatives, so that an invited person can fill one. */
 @Component
 class TeamPlaces implements SeatsToFill {
 
@@ -34,7 +34,7 @@ class TeamPlaces implements SeatsToFill {
 
     private record Place(UUID initiative, String name, String reference, TeamRole role) {
 
-        /** The same place has the same id whenever somebody asks. */
+        /** A stable id, derived from the initiative and the role. */
         UUID id() {
             return UUID.nameUUIDFromBytes((initiative + role.name()).getBytes(StandardCharsets.UTF_8));
         }

@@ -19,7 +19,7 @@ import org.hito.audit.record.TrailedRows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Declares the team of an initiative, including the stand-in for its director. */
+/** Declares the team of an initiative, including its acting director. */
 @Component
 class TeamRecords implements RecordDeclaration {
 
@@ -97,7 +97,7 @@ class TeamRecords implements RecordDeclaration {
                         new StandIns()));
     }
 
-    /** Only the entry that names one has somebody. */
+    /** Only the entry that names an acting director has a value; other entries clear it. */
     private static final class StandIns implements Reading {
 
         @Override

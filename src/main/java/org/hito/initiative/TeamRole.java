@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Optional;
 import org.hito.identity.Role;
 
-/** Part that a person has in one initiative; the lower-case name is the role in a model. */
+/** A person's role in one initiative. Its lower-case name is the role in a process model. */
 public enum TeamRole {
     DIRECTOR,
-    /** The director while somebody stands in: reads everything, and has no tasks until the return. */
+    /** The director while there is an acting director. Reads everything, and gets no tasks until returning. */
     DIRECTOR_AWAY,
     PROFESSIONAL,
     SECRETARY,

@@ -16,8 +16,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /**
- * Reads initiatives with their milestones in one statement: the repository, which stores them, takes one more for each. Where a state is a word
- * that there is none of, the nearest that the rest of the row allows stands in its place, so that its page opens and tells what was changed.
+ * Reads initiatives with their milestones in one query; the repository needs an extra one per initiative. An invalid stored
+ * status is replaced by the closest one that fits the row, so that the page still opens and shows what was changed.
  */
 @Component
 class WholeInitiatives {
@@ -107,7 +107,7 @@ class WholeInitiatives {
                     version);
         }
 
-        /** One that somebody took away is not decided. */
+        /** A milestone whose row was deleted counts as undecided. */
         private Milestone milestone(Phase of) {
             return milestones.stream()
                     .filter(it -> it.phase.equals(of.name()))
@@ -126,7 +126,7 @@ class WholeInitiatives {
             return phase == null ? InitiativeStatus.OPERATING : InitiativeStatus.IN_CREATION;
         }
 
-        /** Whose milestone is not approved. */
+        /** The first phase whose milestone is not approved. */
         private static Optional<Phase> first(List<Milestone> milestones) {
             return milestones.stream()
                     .filter(it -> !it.status().approved())

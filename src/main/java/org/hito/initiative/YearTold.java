@@ -3,22 +3,22 @@ package org.hito.initiative;
 import java.util.List;
 import java.util.UUID;
 
-/** What an initiative that operates does this year; told by the module that runs its years. */
+/** The operating years of an initiative and its open actions. Implemented by the module that runs those years. */
 public interface YearTold {
 
-    /** @param owner whoever answers for it, as people call them */
+    /** @param owner the display name of the responsible person */
     record OwnedAction(UUID id, String name, String owner) {}
 
     /**
-     * A year, and what leads it.
+     * An operating year and the process that runs it.
      *
-     * @param key of its process
+     * @param key the key of its process instance
      */
     record Led(int year, String process, UUID key) {}
 
-    /** All years that it had, newest first. */
+    /** All of the initiative's years, newest first. */
     List<Led> all(UUID initiative);
 
-    /** Actions of the running year that are not done. */
+    /** The current year's unfinished actions. */
     List<OwnedAction> toDo(UUID initiative);
 }

@@ -3,7 +3,10 @@ package org.hito.initiative.document;
 import org.hito.document.DocumentView;
 import org.hito.initiative.InitiativeAccess.Sight;
 
-/** A module's say in who reads a file of an initiative that they see; refuses by a problem. */
+/**
+ * Lets a module restrict access to a file of an initiative that the user may see. Denies access by throwing a
+ * ProblemException.
+ */
 public interface DocumentReadRule {
 
     void check(DocumentView document, Sight sight);

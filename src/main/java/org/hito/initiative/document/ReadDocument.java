@@ -26,7 +26,10 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Hands out an evidence file to those whom a module grants it, and who see its initiative and whom no rule keeps from it. */
+/**
+ * Serves an evidence file to users who have a {@link ReadGrant}, or who may see its initiative and pass every
+ * {@link DocumentReadRule}.
+ */
 @Component
 public class ReadDocument {
 
@@ -64,7 +67,7 @@ public class ReadDocument {
         this.clock = clock;
     }
 
-    /** The document, if the acting person may read it. */
+    /** Returns the document if the current user may read it. */
     @Transactional(readOnly = true)
     public DocumentView view(String id) {
         DocumentView document = documents.find(id).orElseThrow(() -> new NotFound("problem.document-not-found"));

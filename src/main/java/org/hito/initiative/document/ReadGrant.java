@@ -2,7 +2,7 @@ package org.hito.initiative.document;
 
 import org.hito.document.DocumentView;
 
-/** A module's say that the acting person reads a file, whether or not they see its initiative. */
+/** Lets a module grant the current user access to a file, even without access to its initiative. */
 public interface ReadGrant {
 
     boolean mayRead(DocumentView document);

@@ -15,7 +15,10 @@ import org.springframework.core.io.InputStreamSource;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Stores an evidence file of an initiative: its team may, and whoever holds a task in it. The same file twice is two. */
+/**
+ * Stores an evidence file of an initiative. Its team and anyone with a task in it may upload. Uploading the same file twice
+ * creates two documents.
+ */
 @Component
 public class UploadDocument {
 
@@ -51,7 +54,7 @@ public class UploadDocument {
      */
     @Transactional
     public DocumentView stream(UUID initiativeId, String fileName, InputStreamSource content, @Nullable String form) {
-        // Members of a working group hold tasks in an initiative of which they see their projects only.
+        // Working group members have tasks in an initiative of which they see only their projects.
         boolean holdsTask = rights.stream().anyMatch(it -> it.mayUpload(initiativeId));
         Initiative initiative = holdsTask ? initiatives.get(initiativeId) : access.visible(initiativeId);
         if (!holdsTask && access.sight(initiative) != InitiativeAccess.Sight.TEAM) {

@@ -2,7 +2,7 @@ package org.hito.initiative.document;
 
 import java.util.UUID;
 
-/** A further right to upload to an initiative besides being in its team: somebody holds a task in it. */
+/** Lets a module allow uploads to an initiative by a user outside its team, such as one who has a task in it. */
 public interface UploadRight {
 
     boolean mayUpload(UUID initiative);

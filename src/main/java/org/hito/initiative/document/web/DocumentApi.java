@@ -25,7 +25,7 @@ import org.springframework.web.multipart.MultipartFile;
 @RestController
 class DocumentApi {
 
-    /** What the contract tells of an uploaded file. */
+    /** An uploaded file in the API response. */
     record Uploaded(UUID id, String name, String mediaType, long size, String sha256) {}
 
     private final UploadDocument upload;
