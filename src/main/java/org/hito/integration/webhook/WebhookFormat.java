@@ -4,7 +4,7 @@ package org.hito.integration.webhook;
 public enum WebhookFormat {
     /** The event as the feed returns it. */
     CLOUDEVENTS("application/cloudevents+json"),
-    /** A short notice for a Microsoft Teams workflow. */
+    /** A short notification for a Microsoft Teams workflow. */
     TEAMS("application/json");
 
     private final String mediaType;
