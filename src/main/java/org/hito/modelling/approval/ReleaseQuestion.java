@@ -17,7 +17,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Composes the council's item for a release. Its standard lines are shown in each reader's language. */
+/** Composes the matter on which the council votes for a release. Its standard lines are shown in each reader's language. */
 @Component
 class ReleaseQuestion implements ComposedTitles {
 

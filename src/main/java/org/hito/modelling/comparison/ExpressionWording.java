@@ -8,7 +8,10 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Puts conditions, table cells and durations into words. Anything that it does not recognise stays as it was written. */
+/**
+ * Describes conditions, table cells and durations in plain language. Anything that it does not recognise stays as it was
+ * written.
+ */
 final class ExpressionWording {
 
     private static final Pattern TOKEN = Pattern.compile("'[^']*'|\"[^\"]*\"|[\\p{L}\\w.]+|[<>=!]=|&&|\\|\\||\\S");

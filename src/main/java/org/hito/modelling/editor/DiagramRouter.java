@@ -82,7 +82,7 @@ final class DiagramRouter {
                 .ifPresent(it -> canvas.drawLabel(element, it));
     }
 
-    /** Where flows leave a node together, only the last stretch tells them apart. */
+    /** Flows that leave a node together differ only in their last segment. */
     private List<Rectangle> ownPart(Element flow) {
         List<Point> route = canvas.waypoints(flow);
         List<Rectangle> segments = segments(route);

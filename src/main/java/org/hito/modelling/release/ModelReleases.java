@@ -145,7 +145,10 @@ public class ModelReleases implements SubjectLoader<ModelRelease> {
         return all;
     }
 
-    /** Everything that the check finds, including notices, and the later changes that a pending release would undo. */
+    /**
+     * Everything that the check finds, including non-blocking findings, and the later changes that a pending release would
+     * undo.
+     */
     public List<ModelFault> problems(ModelRelease release) {
         List<ModelFault> problems = new ArrayList<>(checks.faults(ownFiles(release.id())));
         if (release.isPending()) {
