@@ -19,7 +19,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Letters that let somebody in, written at once and never held back: nobody could choose about them yet. */
+/**
+ * Queues the mails that give access to an account. They are never delayed, because the recipient has no notification
+ * preferences yet.
+ */
 @Component
 class AccountMails implements AccountMail {
 

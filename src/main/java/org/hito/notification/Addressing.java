@@ -22,8 +22,8 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Finds out who is to be told of what lies in the outbox, and writes their letters. Each batch is one transaction, so that a node
- * that dies in the middle has done nothing.
+ * Determines the recipients of the outbox's events and writes their mails. Each batch is one transaction, so a crash leaves
+ * no partial result.
  */
 @Component
 class Addressing {
@@ -61,7 +61,7 @@ class Addressing {
         this.clock = clock;
     }
 
-    /** Everything that waits. What fails stays and is tried again, later each time. */
+    /** Processes all waiting batches. A failed batch stays and is retried with increasing delays. */
     void all() {
         Attempt attempt = new Attempt();
         while (attempt.more) {
@@ -123,7 +123,7 @@ class Addressing {
                         now));
     }
 
-    /** @param spanish what was asked in Spanish to know whom it concerns */
+    /** @param spanish the Spanish content, which was already built to find the recipients */
     private void tell(
             Addressee reader, Choice choice, List<Occasion> occasions, Map<Occasion, News> spanish, Instant now) {
         List<Occasion> atOnce = new ArrayList<>();
@@ -153,7 +153,7 @@ class Addressing {
         told.forEach(it -> notices.add(it.id(), reader.id(), mail, now));
     }
 
-    /** Asked again only where the reader has another language; what is over by then is left out. */
+    /** Builds the content again only if the recipient has another language. Empty if the event is no longer relevant. */
     private Optional<News> inLanguage(Locale language, Occasion occasion, Map<Occasion, News> spanish) {
         return language.equals(Choice.SPANISH)
                 ? Optional.ofNullable(spanish.get(occasion))

@@ -3,12 +3,12 @@ package org.hito.notification;
 import java.time.Instant;
 
 /**
- * Something with a time and a place, as calendars take it.
+ * An event for an iCalendar file.
  *
- * @param uid stays the same for the same thing, so that a changed one replaces the old
+ * @param uid stays the same for the same event, so that an update replaces the old entry
  * @param sequence counts its changes
- * @param stamp when it was said
- * @param organiser who calls to it; calendars take changes from nobody else
+ * @param stamp when this version was created
+ * @param organiser the organiser; calendars accept changes from nobody else
  */
 record CalendarEntry(
         String uid,
@@ -23,6 +23,6 @@ record CalendarEntry(
         boolean cancelled,
         Party organiser) {
 
-    /** @param address of mail */
+    /** @param address the mail address */
     record Party(String name, String address) {}
 }

@@ -34,8 +34,8 @@ import net.fortuna.ical4j.model.property.immutable.ImmutableVersion;
 import org.hito.notification.CalendarEntry.Party;
 
 /**
- * An iCalendar file (RFC 5545) with one entry and one method (RFC 5546). Times are in UTC: every calendar shows them where its owner
- * is.
+ * Writes an iCalendar file (RFC 5545) with one event and one method (RFC 5546). Times are in UTC, which calendars convert to
+ * their owner's zone.
  */
 final class CalendarFile {
 
@@ -44,12 +44,15 @@ final class CalendarFile {
 
     private CalendarFile() {}
 
-    /** For whoever takes it from a page. The same entry gives the same bytes. */
+    /** The file for download from a page. The same entry gives the same bytes. */
     static String published(CalendarEntry entry) {
         return written(event(entry), entry.cancelled() ? ImmutableMethod.CANCEL : ImmutableMethod.PUBLISH);
     }
 
-    /** For the reader of a mail, whose calendar takes it in, changes it or takes it away. Nobody answers: presence is noted when it begins. */
+    /**
+     * The file for a mail, which adds, updates or removes the entry in the recipient's calendar. No reply is requested,
+     * because attendance is recorded when the session begins.
+     */
     static String invitation(CalendarEntry entry, Party reader) {
         VEvent event = event(entry);
         event.add(party(new Attendee(), reader)
@@ -99,14 +102,14 @@ final class CalendarFile {
         return file.toString();
     }
 
-    /** The files of a mail that tells of several entries, kept one after the other. */
+    /** Splits the concatenated calendar files of a mail with several entries. */
     static List<String> each(String files) {
         return Arrays.stream(files.split("(?=" + BEGIN + ")"))
                 .filter(it -> it.startsWith(BEGIN))
                 .toList();
     }
 
-    /** What a calendar is to do with the file. */
+    /** The file's iCalendar method, such as REQUEST or CANCEL. */
     static String method(String file) {
         int at = file.indexOf(METHOD) + METHOD.length();
         return file.substring(at, file.indexOf('\r', at));

@@ -14,7 +14,10 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
-/** Tells the hash of the last checkpoint to addresses outside, once a day each: whoever has the mail can find out a trail that was replaced. */
+/**
+ * Mails the hash of the latest audit checkpoint to external addresses, once a day each. With that mail, a recipient can
+ * detect a replaced audit log.
+ */
 @Component
 class CheckpointMails {
 
@@ -50,7 +53,7 @@ class CheckpointMails {
         }
     }
 
-    /** The id is that of the address and the day: other copies of the application write no second one. */
+    /** The mail's id is derived from the address and the day, so other instances write no duplicate. */
     private void write(String address, CheckpointMade made) {
         Map<String, String> facts = new LinkedHashMap<>();
         facts.put("checkpoint", String.valueOf(made.number()));

@@ -3,12 +3,12 @@ package org.hito.notification;
 import java.util.Locale;
 import java.util.Map;
 
-/** What a person wants to be told and in which language. */
+/** One person's notification preferences: the language, and the frequency of each kind. */
 public record Choice(Locale language, Map<String, Frequency> chosen) {
 
     static final Locale SPANISH = Locale.forLanguageTag("es");
 
-    /** Of somebody who never chose. */
+    /** The defaults. */
     static final Choice NONE = new Choice(SPANISH, Map.of());
 
     public Frequency of(String kind) {

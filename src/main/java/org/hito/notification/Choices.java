@@ -18,7 +18,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Everybody chooses for each kind whether it is told at once, once a day or never; at once is what nobody has to choose. */
+/** Stores each person's choice to receive a kind of notification at once, daily or never. The default is at once. */
 @Component
 public class Choices {
 
@@ -35,9 +35,9 @@ public class Choices {
     }
 
     /**
-     * NotificationChoices.
+     * The current user's preferences.
      *
-     * @param email where mail goes, or null while there is no address
+     * @param email the address that mail goes to, or null if there is none
      */
     public record NotificationChoices(@Nullable String email, String language, List<KindChoice> kinds) {}
 
@@ -62,8 +62,8 @@ public class Choices {
     }
 
     /**
-     * @param language es or en, or null to leave it
-     * @param chosen kinds that are not named stay as they are
+     * @param language es or en, or null to leave it unchanged
+     * @param chosen the frequencies by kind; other kinds stay unchanged
      */
     @Transactional
     public void choose(@Nullable String language, Map<String, Frequency> chosen) {
@@ -89,7 +89,7 @@ public class Choices {
         });
     }
 
-    /** The person reads letters in that language from now on. */
+    /** Sets the language of the person's mails. */
     void read(UUID person, Locale language) {
         jdbc.sql(
                         """
@@ -100,7 +100,7 @@ public class Choices {
                 .update();
     }
 
-    /** Of these people; whoever never chose is left out. */
+    /** The preferences of these people. People who never set any are omitted. */
     Map<UUID, Choice> of(Collection<UUID> people) {
         Map<UUID, Map<String, Frequency>> chosen = new HashMap<>();
         Map<UUID, Locale> languages = new HashMap<>();

@@ -6,7 +6,7 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.WorkingDays;
 import org.springframework.stereotype.Component;
 
-/** When working days begin for reminders and the daily mail, where the community is. */
+/** Calculates when reminders and the daily mail are due on working days, in the community's time zone. */
 @Component
 class CommunityMorning {
 
@@ -20,7 +20,7 @@ class CommunityMorning {
         this.calendar = calendar;
     }
 
-    /** The last such moment up to now. */
+    /** The latest such time up to now. */
     Instant last(Instant now) {
         LocalDate day = calendar.dayOf(now);
         if (now.isBefore(of(day))) {

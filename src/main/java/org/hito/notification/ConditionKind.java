@@ -17,7 +17,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
-/** A condition comes near its date, or was not met by it: its owner and the team are told, and of the latter the chair. */
+/**
+ * Notifies a condition's owner and the team when the condition is nearly due or has lapsed. The chair is also notified of a
+ * lapse.
+ */
 @Component
 class ConditionKind implements NoticeKind {
 

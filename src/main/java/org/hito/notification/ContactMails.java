@@ -14,7 +14,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Letters to contacts, written at once: who reads them is known, and they chose by their consent. */
+/** Queues mails to contacts at once. The recipient is already known, and their consent replaces notification preferences. */
 @Component
 class ContactMails implements ContactMail {
 

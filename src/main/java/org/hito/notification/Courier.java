@@ -17,16 +17,16 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
 /**
- * Takes waiting mails to the door, one after the other and outside of any transaction: take one (committed, so that no other node
- * has it), send it, note the answer. A node that dies between the answer and the note leaves a mail that is sent again when its
- * claim has run out, with the same Message-ID: that window cannot be closed, only recognised by the receiving side.
+ * Sends queued mails one by one, outside any transaction: it claims a mail (committed, so that no other instance takes it),
+ * sends it and stores the result. After a crash between sending and storing, the mail is sent again with the same Message-ID
+ * when the claim expires. This cannot be prevented; only the receiver can detect the duplicate.
  */
 @Component
 class Courier {
 
     private static final Logger LOG = LoggerFactory.getLogger(Courier.class);
 
-    /** Longer than the time limits of a conversation with the server together. */
+    /** Longer than all SMTP timeouts together. */
     private static final Duration CLAIM = Duration.ofMinutes(5);
 
     private final MailTable mails;
@@ -107,7 +107,7 @@ class Courier {
         }
     }
 
-    /** Once when the server goes away and once when it is back. */
+    /** Logs once when the mail server becomes unavailable and once when it recovers. */
     private void told(boolean away, String reason) {
         if (away != serverAway) {
             serverAway = away;

@@ -7,7 +7,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 
-/** In the demonstration no mail leaves unless a server is named: mails are kept as if they had been sent, and a page shows them. */
+/** The mail transport in demo mode without a mail server. Mails are stored as sent, and a page shows them. */
 @Component
 @Profile(DemoProfile.NAME)
 @ConditionalOnProperty(name = "spring.mail.host", havingValue = "none", matchIfMissing = true)
@@ -15,7 +15,7 @@ class DemoDoor implements MailDoor {
 
     @Override
     public void send(Mail mail, Addressee reader, List<Attachment> attachments) {
-        // it is where people read it already
+        // Nothing to do: the demo page shows the stored mail.
     }
 
     @Override

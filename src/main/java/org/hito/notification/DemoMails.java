@@ -28,8 +28,8 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * A handful of mails for the first look at the demonstration: an open round, a decision, two tasks. Its years of history were
- * played before anything was listened to.
+ * Creates a few sample mails for the demo: an open round, a decision and two tasks. The demo's history is generated before
+ * the outbox accepts events, so it produces none.
  */
 @Component
 @Profile(DemoProfile.NAME)
@@ -81,7 +81,7 @@ class DemoMails {
         this.clock = clock;
     }
 
-    /** After the address is told: nobody waits for mails. */
+    /** Runs after the application's URL is logged, so that the mails do not delay it. */
     @EventListener
     @Order
     void ready(ApplicationReadyEvent event) {

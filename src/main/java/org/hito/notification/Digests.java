@@ -14,7 +14,10 @@ import org.hito.identity.People;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/** The daily mail: on the morning of each working day, what has gathered since the one before and is not over. */
+/**
+ * Writes the daily mail on the morning of each working day, with the notifications since the previous one that are still
+ * relevant.
+ */
 @Component
 class Digests {
 

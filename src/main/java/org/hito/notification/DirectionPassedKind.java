@@ -19,7 +19,7 @@ import org.hito.platform.web.Moments;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
-/** Notifies the director, the previous stand-in and the person who directs an initiative from now on. */
+/** Notifies the director, the previous acting director and the person who directs an initiative from now on. */
 @Component
 class DirectionPassedKind implements NoticeKind {
 
@@ -58,7 +58,8 @@ class DirectionPassedKind implements NoticeKind {
         if (event.until() != null) {
             facts.put("until", event.until().toString());
         }
-        // Nobody is told of their own acts, but this is for all to keep: it is told as an act of the process.
+        // Users are not notified of their own actions, but everyone should get this mail, so it is queued as the system
+        // user.
         currentActor.as(Actor.PROCESS, () -> {
             outbox.put(this, event.initiative().toString(), facts);
             return event;
@@ -73,7 +74,7 @@ class DirectionPassedKind implements NoticeKind {
         // Mails that an earlier release queued lack this fact.
         UUID directing = UUID.fromString(occasion.facts().getOrDefault("directing", from.toString()));
         String what = occasion.fact("what");
-        // Whoever is followed for good may see the initiative no more.
+        // A director who has a successor may no longer see the initiative.
         String path = what.equals(DirectionKind.SUCCESSOR.name())
                 ? "/initiatives"
                 : "/initiatives/" + initiative + "/direction";

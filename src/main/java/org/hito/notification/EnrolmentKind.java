@@ -11,7 +11,7 @@ import org.hito.organisation.enrolment.EnrolmentDecided;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
-/** The director has decided on a firm: whoever proposed it is told, while in the team. */
+/** Notifies the person who proposed a firm of the director's decision, if they are still in the team. */
 @Component
 class EnrolmentKind implements NoticeKind {
 

@@ -9,7 +9,7 @@ import org.hito.identity.erasure.StoredKind;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Mails that were sent are kept for a while and then go: they hold names and are no record, the trail is. */
+/** Deletes sent mails after their retention period. They contain names, and the audit log is the official record. */
 @Component
 class Forgetting implements MailsKept {
 
@@ -40,7 +40,7 @@ class Forgetting implements MailsKept {
         return settings.keep().toDays();
     }
 
-    /** Nothing goes while a hold for a case stands for everything. */
+    /** Deletes nothing while a retention hold covers all data. */
     @Transactional
     public void old() {
         if (holds.onEverything()) {

@@ -1,6 +1,6 @@
 package org.hito.notification;
 
-/** How soon a person is told of a kind of thing. */
+/** How often a person receives a kind of notification. */
 public enum Frequency {
     AT_ONCE,
     DAILY,

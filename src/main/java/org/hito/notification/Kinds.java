@@ -7,11 +7,11 @@ import java.util.UUID;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
-/** All kinds there are, as their classes are found. */
+/** The registry of all notification kind beans. */
 @Component
 class Kinds {
 
-    /** Asked late, because the kinds know the outbox. */
+    /** Resolved lazily, because the kinds depend on the outbox. */
     private final ObjectProvider<NoticeKind> kinds;
 
     Kinds(ObjectProvider<NoticeKind> kinds) {
@@ -29,7 +29,7 @@ class Kinds {
         kinds.forEach(NoticeKind::remind);
     }
 
-    /** Nothing for an occasion that is over, or of a kind that is no more. */
+    /** Empty if the event is no longer relevant or its kind no longer exists. */
     Optional<News> news(Occasion occasion) {
         return kinds.stream()
                 .filter(it -> it.name().equals(occasion.kind()))

@@ -20,7 +20,7 @@ import org.springframework.stereotype.Component;
 import org.thymeleaf.ITemplateEngine;
 import org.thymeleaf.context.Context;
 
-/** Writes letters from news: the same words as HTML and as plain text. */
+/** Renders notifications as mails, with the same content in HTML and plain text. */
 @Component
 class Letters {
 
@@ -44,20 +44,20 @@ class Letters {
     }
 
     /**
-     * A mail in the words of its reader.
+     * A mail in its recipient's language.
      *
-     * @param plain the same for readers without HTML
-     * @param calendar iCalendar files that go along, one after the other, or null
+     * @param plain the plain-text version
+     * @param calendar the attached iCalendar files, concatenated, or null
      */
     record Letter(String subject, String plain, String html, @Nullable String calendar) {}
 
-    /** One thing told in a letter, as the template shows it. */
+    /** One notification within a mail, as the template shows it. */
     record Part(
             String title, String lead, List<Fact> facts, String action, String link, News.@Nullable Agenda agenda) {}
 
     record Fact(String label, String value) {}
 
-    /** Does something in the language of a reader. */
+    /** Runs the work with the given locale. */
     static <T> T in(Locale language, Supplier<T> work) {
         var before = LocaleContextHolder.getLocaleContext();
         LocaleContextHolder.setLocale(language);
@@ -68,7 +68,7 @@ class Letters {
         }
     }
 
-    /** A letter on what has just happened. */
+    /** Renders an immediate notification mail. */
     Letter letter(Addressee reader, Locale language, List<News> news) {
         return in(language, () -> {
             List<Part> parts = news.stream().map(this::part).toList();
@@ -79,7 +79,7 @@ class Letters {
         });
     }
 
-    /** The letter of the day. */
+    /** Renders the daily mail. */
     Letter daily(Addressee reader, Locale language, List<News> news) {
         return in(language, () -> {
             List<Part> parts = news.stream().map(this::part).toList();
@@ -90,9 +90,9 @@ class Letters {
     }
 
     /**
-     * A letter to somebody without an account.
+     * Renders a mail to a contact without an account.
      *
-     * @param consent path of the page where one ends such letters
+     * @param consent the path of the page for unsubscribing
      */
     Letter toContact(String name, Locale language, News news, String consent) {
         return in(language, () -> {
@@ -106,7 +106,7 @@ class Letters {
         });
     }
 
-    /** A letter to an address that the settings of this server name. */
+    /** Renders a mail to an address from the server's configuration. */
     Letter toAddress(Locale language, News news) {
         return in(language, () -> {
             Part part = part(news);
@@ -118,7 +118,7 @@ class Letters {
         });
     }
 
-    /** A letter with a link that lets its reader in. */
+    /** Renders a mail with a link that gives access to an account. */
     Letter toComeIn(String name, Locale language, News news) {
         return in(language, () -> {
             Part part = part(news);
@@ -143,10 +143,10 @@ class Letters {
         });
     }
 
-    /** Why one gets this letter, and where one says otherwise. */
+    /** The footer: why the recipient gets this mail, and where to change that. */
     record Foot(String text, String link, String path) {}
 
-    /** @param titled whether the subject does not say already what each part is about */
+    /** @param titled whether each part needs a title, because the subject does not name it */
     private record Page(String subject, String greeting, List<Part> parts, boolean titled) {}
 
     private Letter written(Page page, Locale language, @Nullable String calendar) {
@@ -186,7 +186,7 @@ class Letters {
         return new Letter(oneLine(page.subject), plain(page, foot, privacy), html, calendar);
     }
 
-    /** A file for each entry, as it stands last. */
+    /** One file for each calendar entry, in its latest version. */
     private static @Nullable String calendar(Addressee reader, List<News> news) {
         Map<String, CalendarEntry> entries = new LinkedHashMap<>();
         news.stream().flatMap(it -> Stream.ofNullable(it.calendar())).forEach(it -> entries.put(it.uid(), it));

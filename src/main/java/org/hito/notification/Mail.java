@@ -5,17 +5,17 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message to one person and how its sending stands.
+ * A mail to one recipient, with its delivery state.
  *
- * @param person who reads it, or null for a contact
- * @param contact of an organisation, who has no account, or null
- * @param address that the settings name, or null
- * @param id also its Message-ID, so that sending it again is recognised as the same
- * @param kind constant of a {@link NoticeKind}, or {@code SEVERAL} or {@code DAILY} for letters on more than one thing, {@code CONTACT} for one to a contact,
- *     {@code ACCOUNT} for one with a link that lets its reader in,
- *     {@code CHECKPOINT} for one to an auditor's address
- * @param at when what it tells has happened
- * @param lastError why it has not gone out yet, without addresses
+ * @param person the recipient, or null for a contact
+ * @param contact an organisation's contact without an account, or null
+ * @param address an address from the configuration, or null
+ * @param id also its Message-ID, so that a repeated delivery can be recognised
+ * @param kind the name of a {@link NoticeKind}; {@code SEVERAL} or {@code DAILY} for a mail with several notifications,
+ *     {@code CONTACT} for one to a contact, {@code ACCOUNT} for one with an account access link, {@code CHECKPOINT} for one
+ *     to an auditor's address
+ * @param at when the reported event happened
+ * @param lastError why it has not been sent yet, without addresses
  */
 public record Mail(
         UUID id,
@@ -41,7 +41,7 @@ public record Mail(
     static final String CHECKPOINT = "CHECKPOINT";
     static final String ACCOUNT = "ACCOUNT";
 
-    /** A refused one is not tried again until somebody asks for it. */
+    /** A rejected mail is retried only on request. */
     public enum State {
         WAITING,
         SENT,

@@ -4,16 +4,16 @@ import java.util.List;
 import org.hito.identity.Addressee;
 import org.hito.notification.smtp.SendFailed;
 
-/** Where mails leave. There is none where no mail server is named; nothing is written then. */
+/** Delivers mails. If no mail server is configured, there is no such bean and no mail is written. */
 interface MailDoor {
 
     /** Returns when the server has accepted the mail, and throws {@link SendFailed} otherwise. */
     void send(Mail mail, Addressee reader, List<Attachment> attachments);
 
-    /** What the administrator reads about it. */
+    /** The name shown to administrators. */
     String name();
 
-    /** Whether people read here what was sent, as there is nowhere else. */
+    /** Whether sent mails are shown on a page instead of being delivered. */
     default boolean shows() {
         return false;
     }

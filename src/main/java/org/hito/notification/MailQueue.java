@@ -19,7 +19,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** How sending stands, for administrators; auditors may read. What is written in a mail is for its reader alone. */
+/** Reports the state of the mail queue to administrators and auditors. It never exposes a mail's content. */
 @Component
 public class MailQueue implements MeterBinder {
 
@@ -43,10 +43,10 @@ public class MailQueue implements MeterBinder {
     }
 
     /**
-     * @param door the mail server, {@code demo} where mails are only shown, or null where none is named and nobody is told
-     * @param publicUrl where the links of mails lead
-     * @param untold what has happened and is not addressed yet
-     * @param lastError why the newest of those that failed did not go
+     * @param door the mail server; {@code demo} if mails are only shown; null if none is configured and nobody is notified
+     * @param publicUrl the base URL of links in mails
+     * @param untold the number of events whose mails are not written yet
+     * @param lastError the error of the latest failed mail
      */
     public record MailStanding(
             @Nullable String door,
@@ -66,9 +66,9 @@ public class MailQueue implements MeterBinder {
     }
 
     /**
-     * A mail without what is written in it.
+     * A mail without its content.
      *
-     * @param person empty for a contact of an organisation, whom only teams know
+     * @param person empty for an organisation's contact, whose name only teams may see
      */
     public record QueuedMail(
             UUID id,

@@ -9,7 +9,7 @@ import org.hito.organisation.contact.ContactPerson;
 import org.hito.organisation.contact.ReachableContacts;
 import org.springframework.stereotype.Component;
 
-/** Who reads a mail, asked when it leaves: whoever has taken a consent back by then gets nothing any more. */
+/** Resolves a mail's recipient at the time of sending, so that a contact who has withdrawn consent gets no more mail. */
 @Component
 public class MailReaders {
 
@@ -41,7 +41,7 @@ public class MailReaders {
                 });
     }
 
-    /** For pages of the demonstration; nothing for a contact who may no longer be reached. */
+    /** The recipient's name for the demo pages. Empty for a contact who may no longer be contacted. */
     public String name(Mail mail) {
         UUID person = mail.person();
         return person == null

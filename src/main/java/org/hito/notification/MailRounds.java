@@ -12,7 +12,10 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/** Goes round: whom to tell, which reminders and daily mails are due, what waits to be sent. Any number of instances may do so. */
+/**
+ * The scheduled job that processes the outbox, queues due reminders and daily mails, and sends waiting mails. Any number of
+ * instances may run it.
+ */
 @Component
 @EnableConfigurationProperties(NotificationSettings.class)
 class MailRounds {
@@ -75,7 +78,7 @@ class MailRounds {
         courier.all();
     }
 
-    /** What is asked of the calendar. */
+    /** The work that depends on the time rather than on events: reminders, daily mails and clean-up. */
     void slow() {
         kinds.remind();
         digests.write();

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Mails in the database. */
+/** SQL access to mails. */
 @Component
 class MailTable {
 
@@ -28,7 +28,7 @@ class MailTable {
         this.jdbc = jdbc;
     }
 
-    /** A letter to somebody without an account; it goes with what is known of that contact. */
+    /** Adds a mail to a contact without an account. It is deleted with that contact's data. */
     void addForContact(UUID id, UUID contact, String language, Letter letter, Instant now) {
         jdbc.sql(
                         """
@@ -46,7 +46,7 @@ class MailTable {
                 .update();
     }
 
-    /** A letter to somebody whom only the settings know; again is once. */
+    /** Adds a mail to a configured address. Adding the same id again does nothing. */
     void addForAddress(UUID id, String address, String language, Letter letter, Instant now) {
         jdbc.sql(
                         """
@@ -84,7 +84,7 @@ class MailTable {
                 .update();
     }
 
-    /** Takes one that waits, for this long: nobody else gets it before. */
+    /** Claims a waiting mail, so that no other caller gets it before the given time. */
     Optional<Mail> claim(Instant now, Instant until) {
         return jdbc.sql(
                         """
@@ -99,7 +99,7 @@ class MailTable {
                 .optional();
     }
 
-    /** The secret in a letter that has arrived is its reader's alone. */
+    /** Clears the body of a delivered mail that contains a secret link. */
     void forgetSecret(UUID id) {
         jdbc.sql("UPDATE notification_mail SET plain = '', html = '' WHERE id = ?")
                 .param(id)
@@ -120,7 +120,7 @@ class MailTable {
                 .update();
     }
 
-    /** How many are tried again now: the one, or all that have not gone out. */
+    /** Retries one mail, or all unsent ones if the id is null, and returns their number. */
     int retry(@Nullable UUID id, Instant now) {
         return jdbc.sql(
                         """
@@ -196,7 +196,7 @@ class MailTable {
                 .update();
     }
 
-    /** How many went. */
+    /** Deletes the mails sent before that time and returns their number. */
     int forget(Instant before) {
         return jdbc.sql("DELETE FROM notification_mail WHERE state = 'SENT' AND sent_at < ?")
                 .param(Timestamp.from(before))

@@ -22,7 +22,7 @@ import org.springframework.context.event.EventListener;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Minutes wait for comments of members, for whoever presided to approve them, or for those who have not signed. */
+/** Notifies people when minutes await members' comments, the presiding member's approval, or signatures. */
 @Component
 class MinutesKind implements NoticeKind {
 
@@ -74,7 +74,7 @@ class MinutesKind implements NoticeKind {
                         event.until().toString()));
     }
 
-    /** Once the day for comments is over the draft waits for its approval again. */
+    /** After the deadline for comments, the draft awaits approval again. */
     @Override
     public void remind() {
         over.all()

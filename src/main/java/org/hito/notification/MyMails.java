@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
-/** What the acting person was told by mail; in the demonstration, what everybody was. */
+/** Reads the mails sent to the current user, or to everyone in demo mode. */
 @Component
 public class MyMails {
 
@@ -46,13 +46,13 @@ public class MyMails {
         return page(currentActor.person(), after, limit);
     }
 
-    /** Of a person, or of all; for pages of the demonstration, where everybody may be anybody. */
+    /** The mails of one person, or of all. Only for the demo pages, where anyone may sign in as anyone. */
     public PageOf<Mail> page(@Nullable UUID person, @Nullable String after, int limit) {
         List<Mail> rows = mails.page(person, null, cursor(after), limit + 1);
         return PageOf.cut(rows, limit, it -> Cursor.of(it.at(), it.id()));
     }
 
-    /** The same. */
+    /** Finds any person's mail. Only for the demo pages. */
     public Optional<Mail> find(UUID id) {
         return mails.find(id);
     }

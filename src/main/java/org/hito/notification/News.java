@@ -8,13 +8,14 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is told of an occasion, in the language of the thread.
+ * The content of a notification, in the current thread's language.
  *
- * @param readers whom it concerns
- * @param words beginning of its texts in i18n: {@code <words>.subject}, {@code <words>.lead}, {@code <words>.action}
- * @param facts placeholders of the texts; shown below them where {@code notification.fact.<name>} has a text
- * @param path the thing itself
- * @param calendar what calendars take in with it, or null
+ * @param readers the recipients
+ * @param words the prefix of its message keys: {@code <words>.subject}, {@code <words>.lead}, {@code <words>.action}
+ * @param facts the values of the texts' placeholders; each is also listed below the text if {@code notification.fact.<name>}
+ *     exists
+ * @param path the page of the record concerned
+ * @param calendar an attached calendar entry, or null
  * @param agenda set for an invitation to a session
  */
 public record News(

@@ -5,24 +5,27 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * A kind of thing that people can be told of; each chooses how often. A new kind is one class that implements this, listens to
- * its event with a plain {@code @EventListener} and puts it into the {@link Outbox}, and its texts: what {@link News} names, and
- * {@code NoticeKind.<name>}.
+ * A kind of notification, for which each user chooses a frequency. To add one, implement this interface, listen to the event
+ * with a plain {@code @EventListener} and put it into the {@link Outbox}. Then add the texts that {@link News} describes,
+ * and {@code NoticeKind.<name>}.
  */
 public interface NoticeKind {
 
-    /** A constant, as choices and the API name it. */
+    /** The constant name used in preferences and the API. */
     String name();
 
-    /** Smaller comes first on the page of choices. */
+    /** The position on the preferences page; smaller comes first. */
     int order();
 
-    /** Asked every minute, for what no event tells but the calendar: puts into the outbox what is due, under a key told once. */
+    /**
+     * Called every minute for notifications that depend on a date rather than an event. Puts those that are due into the
+     * outbox, under a key that prevents duplicates.
+     */
     default void remind() {}
 
     /**
-     * What is to be told, asked after the transaction and again for the daily mail: nothing if it is over by now. Called in the
-     * language of the reader.
+     * Builds the content in the recipient's language, or returns empty if it is no longer relevant. Called after the
+     * transaction, and again for the daily mail.
      */
     Optional<News> news(Occasion occasion);
 

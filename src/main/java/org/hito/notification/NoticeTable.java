@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Who is told of what, once each; without a mail it waits for the daily one. */
+/** Records which person is notified of which event, once each. A row without a mail waits for the daily mail. */
 @Component
 class NoticeTable {
 
@@ -18,7 +18,7 @@ class NoticeTable {
         this.jdbc = jdbc;
     }
 
-    /** False if that person has been told already. */
+    /** Returns false if the person has already been notified. */
     boolean add(UUID occasion, UUID person, @Nullable UUID mail, Instant at) {
         return jdbc.sql(
                                 """
@@ -35,7 +35,7 @@ class NoticeTable {
 
     record Waiting(UUID person, Occasion occasion) {}
 
-    /** What waits for the daily mail since before that moment, by person; the same for one caller at a time only. */
+    /** The notifications from before that time that wait for the daily mail, by person. Only one caller at a time gets them. */
     List<Waiting> waitingSinceBefore(Instant moment) {
         boolean alone = jdbc.sql("SELECT pg_try_advisory_xact_lock(hashtext('notification.daily'))")
                 .query(Boolean.class)
@@ -59,14 +59,14 @@ class NoticeTable {
                 .update();
     }
 
-    /** It is over, or no longer wanted. */
+    /** Deletes a notification that is no longer relevant or wanted. */
     void drop(UUID occasion, UUID person) {
         jdbc.sql("DELETE FROM notification_notice WHERE occasion = ? AND person = ?")
                 .params(occasion, person)
                 .update();
     }
 
-    /** The occasions that a mail reports. */
+    /** The events that a mail reports. */
     List<Occasion> ofMail(UUID mail) {
         return jdbc.sql(
                         "SELECT o.* FROM notification_notice n JOIN notification_outbox o ON o.id = n.occasion WHERE n.mail = ? ORDER BY o.at, o.id")

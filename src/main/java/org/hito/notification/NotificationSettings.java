@@ -24,7 +24,7 @@ public record NotificationSettings(
         @DefaultValue("true") boolean scheduled,
         @DefaultValue("90d") Duration keep) {
 
-    /** {@link #from} without the name that may stand with it. */
+    /** {@link #from} without its display name. */
     String address() {
         return from.replaceAll(".*<|>.*", "");
     }

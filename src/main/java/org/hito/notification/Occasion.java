@@ -6,11 +6,11 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that happened and may be told, as the outbox keeps it.
+ * An event in the outbox that may cause notifications.
  *
- * @param subject id of the thing
- * @param facts what cannot be asked of its module later
- * @param actor who did it and so need not be told, or null
+ * @param subject the id of the record concerned
+ * @param facts values that its module cannot provide later
+ * @param actor the user who caused it and need not be notified, or null
  */
 public record Occasion(
         UUID id, String kind, String subject, Map<String, String> facts, @Nullable UUID actor, Instant at) {

@@ -18,8 +18,8 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Takes what is to be told and writes it in the transaction of the effect, all of it in one batch before commit. Where mail goes
- * nowhere, and before the application is ready (the demonstration plays years of history then), it takes nothing.
+ * Collects events for notifications and stores them in the causing transaction, as one batch before the commit. It ignores
+ * events if no mail transport exists, and before the application is ready, when the demo generates its history.
  */
 @Component
 public class Outbox {
@@ -47,7 +47,7 @@ public class Outbox {
         put(kind, subject, facts, null);
     }
 
-    /** @param once key under which this is told no more than once ever, or null */
+    /** @param once a key under which the notification is sent at most once, or null */
     void put(NoticeKind kind, String subject, Map<String, String> facts, @Nullable String once) {
         if (somewhere && ready) {
             Instant now = clock.instant();
@@ -78,7 +78,7 @@ public class Outbox {
 
     record Taken(Occasion occasion, @Nullable String once) {}
 
-    /** Before the trail, which holds locks from its writing to the commit. */
+    /** Runs before the audit log is written, because that holds locks until the commit. */
     private class Collector implements TransactionSynchronization {
 
         private final List<Taken> taken = new ArrayList<>();

@@ -12,7 +12,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The outbox in the database. What one transaction has put into it is a batch, told together. */
+/** SQL access to the outbox. The events of one transaction form a batch and are processed together. */
 @Component
 class OutboxTable {
 
@@ -53,7 +53,7 @@ class OutboxTable {
         };
     }
 
-    /** A batch that nobody else has in hand, its rows locked until the transaction ends. */
+    /** Claims a batch that no other caller has, and locks its rows until the transaction ends. */
     Optional<Batch> claim(Instant now) {
         return jdbc.sql(
                         """
@@ -87,7 +87,7 @@ class OutboxTable {
                 .update();
     }
 
-    /** Later each time, as {@link Retry} counts it. */
+    /** Schedules another attempt, with the increasing delay of {@link Retry}. */
     void failed(Batch batch, Instant now, String error) {
         jdbc.sql(
                         """
@@ -98,7 +98,7 @@ class OutboxTable {
                 .update();
     }
 
-    /** Whatever has failed is tried again now. */
+    /** Makes all failed events due now. */
     int retry(Instant now) {
         return jdbc.sql("UPDATE notification_outbox SET next_try = ? WHERE told_at IS NULL AND tries > 0")
                 .param(Timestamp.from(now))
@@ -111,7 +111,7 @@ class OutboxTable {
                 .single();
     }
 
-    /** Forgets what was told before that moment and waits for no daily mail. */
+    /** Deletes the events that were processed before that time and do not wait for a daily mail. */
     void forget(Instant before) {
         jdbc.sql(
                         """

@@ -11,7 +11,7 @@ import org.hito.council.round.Round;
 import org.hito.initiative.Team;
 import org.springframework.stereotype.Component;
 
-/** Who stands behind the roles of a model today, and behind the seats of a roll. */
+/** Resolves the roles of a process model and the seats of a voting roll to the people who hold them today. */
 @Component
 class Readers {
 
@@ -23,7 +23,10 @@ class Readers {
         this.holders = holders;
     }
 
-    /** @param keys as the audience of a task names them: {@code director@<initiative>}, {@code chair@<body>}, {@code owner@<person>} */
+    /**
+     * @param keys in the format of a task's audience: {@code director@<initiative>}, {@code chair@<body>},
+     *     {@code owner@<person>}
+     */
     Set<UUID> of(List<String> keys) {
         return holders.of(keys);
     }

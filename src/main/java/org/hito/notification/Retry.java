@@ -3,19 +3,19 @@ package org.hito.notification;
 import java.time.Duration;
 import java.time.Instant;
 
-/** How long to wait before the next try: twice as long each time, never longer than an hour, and never given up. */
+/** The exponential backoff for mail: the delay doubles with each attempt, up to an hour, with no limit on attempts. */
 final class Retry {
 
     private static final Duration FIRST = Duration.ofSeconds(30);
 
     private static final Duration LONGEST = Duration.ofHours(1);
 
-    /** As long as mail servers try among each other. */
+    /** The time for which mail servers usually retry. */
     private static final Duration END = Duration.ofDays(5);
 
     private Retry() {}
 
-    /** Whether a mail that a server puts off again and again is given up. */
+    /** Whether to give up on a mail that the server keeps deferring. */
     static boolean over(Instant written, Instant now) {
         return written.plus(END).isBefore(now);
     }

@@ -16,7 +16,7 @@ import org.hito.platform.web.Moments;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
-/** The day has come to look at a decision again: the chair of its body and the director of its initiative are told. */
+/** Notifies the body's chair and the initiative's director when a decision is due for review. */
 @Component
 class ReviewDueKind implements NoticeKind {
 

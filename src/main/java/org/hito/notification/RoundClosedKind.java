@@ -19,7 +19,7 @@ import org.springframework.context.event.EventListener;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** A body has decided an item, put it off, or come to nothing: its members and the team of the initiative are told. */
+/** Notifies a body's members and the initiative's team when a round is decided, adjourned or lapses. */
 @Component
 class RoundClosedKind implements NoticeKind {
 
@@ -84,7 +84,7 @@ class RoundClosedKind implements NoticeKind {
     }
 
     private Optional<News> told(Round round) {
-        // at a session the members were there, and its minutes tell them
+        // Members attended the session and get its minutes, so they need no mail.
         Set<UUID> members = Readers.roll(round);
         Set<UUID> concerned = new HashSet<>(round.call().inSession() ? Set.of() : members);
         if (round.item().initiative() != null) {

@@ -14,7 +14,10 @@ import org.hito.platform.WorkingDays;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/** A round closes soon and a ballot is missing: told on the morning of the working day that the setting names, once for each deadline. */
+/**
+ * Reminds members who have not voted that a round closes soon. Sent once per deadline, in the morning, the configured number
+ * of working days before it.
+ */
 @Component
 class RoundClosingKind implements NoticeKind {
 
@@ -59,7 +62,7 @@ class RoundClosingKind implements NoticeKind {
         return 30;
     }
 
-    /** A second node or a second look finds them told. */
+    /** Running this again, or on another instance, creates no duplicates. */
     @Override
     @Transactional
     public void remind() {

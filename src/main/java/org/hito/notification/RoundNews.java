@@ -15,7 +15,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** What all news of rounds have in common. */
+/** Builds the content that all notifications about rounds share. */
 @Component
 class RoundNews {
 
@@ -48,7 +48,7 @@ class RoundNews {
                 .findFirst();
     }
 
-    /** Votes rest while the initiative is on hold. */
+    /** Voting pauses while the initiative is on hold. */
     boolean atWork(Round round) {
         UUID initiative = round.item().initiative();
         return initiative == null || initiatives.get(initiative).atWork();

@@ -12,7 +12,7 @@ import org.hito.council.round.VotePassed;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
-/** A body was called on an item in writing: its members may vote. Whoever sits in a session needs no mail of it. */
+/** Notifies a body's members that a written vote has opened. Votes in a session need no mail. */
 @Component
 class RoundOpenedKind implements NoticeKind {
 

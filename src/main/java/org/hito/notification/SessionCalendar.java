@@ -27,12 +27,12 @@ public class SessionCalendar {
         this.clock = clock;
     }
 
-    /** The file; that of a cancelled session takes the entry away again. */
+    /** The iCalendar file. That of a cancelled session removes the entry. */
     public String file(Session session) {
         return CalendarFile.published(entry(session));
     }
 
-    /** One and the same from the first invitation to the end, whatever changes. */
+    /** The entry keeps its UID through all changes of the session. */
     CalendarEntry entry(Session session) {
         boolean cancelled = session.status() == SessionStatus.CANCELLED;
         String body = bodies.get(session.body()).nameAt(session.ended());

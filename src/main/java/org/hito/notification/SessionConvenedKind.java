@@ -34,7 +34,7 @@ import org.springframework.context.event.EventListener;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** A body was called to a session, or the session was called off; the file for calendars goes along. */
+/** Notifies members that a session was convened, changed or cancelled, with a calendar file attached. */
 @Component
 class SessionConvenedKind implements NoticeKind {
 
@@ -118,7 +118,7 @@ class SessionConvenedKind implements NoticeKind {
         outbox.put(this, event.session().toString(), Map.of("status", SessionStatus.CANCELLED.name()));
     }
 
-    /** Nothing where the session is over or was called off before anybody was told. */
+    /** Empty if the session ended or was cancelled before the mail was written. */
     @Override
     public Optional<News> news(Occasion occasion) {
         Session session = sessions.get(UUID.fromString(occasion.subject()));
@@ -171,7 +171,7 @@ class SessionConvenedKind implements NoticeKind {
                 .toList();
     }
 
-    /** With the candidates of an election, so that nobody has to ask who they are. */
+    /** The matter's title, with the candidates if it is an election. */
     private String said(String title, @Nullable Item item) {
         String told = item != null && item.secret()
                 ? texts.getMessage("council.secret.title", new Object[] {title}, LocaleContextHolder.getLocale())

@@ -25,7 +25,7 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.stereotype.Component;
 
-/** Mail leaves by SMTP, as {@code spring.mail.*} says. */
+/** Sends mail by SMTP, as configured in {@code spring.mail.*}. */
 @Component
 @ConditionalOnProperty("spring.mail.host")
 class SmtpDoor implements MailDoor {
@@ -90,18 +90,21 @@ class SmtpDoor implements MailDoor {
         }
         message.setContent(content(mail, attachments));
         message.saveChanges();
-        // Saving generates a Message-ID, so ours is set afterwards.
+        // Saving generates a Message-ID, so Hito's own is set afterwards.
         message.setHeader("Message-ID", messageId(mail, from));
         return message;
     }
 
-    /** The same however often it is sent. */
+    /** The Message-ID is the same for every attempt. */
     private static String messageId(Mail mail, InternetAddress from) {
         String address = from.getAddress();
         return "<" + mail.id() + "@" + address.substring(address.indexOf('@') + 1) + ">";
     }
 
-    /** An entry for calendars is another form of the mail, so that readers offer to take it in; several are parts of their own. */
+    /**
+     * A single calendar entry is an alternative body, so that mail clients offer to add it. Several entries are separate
+     * parts.
+     */
     private static MimeMultipart content(Mail mail, List<Attachment> attachments) throws MessagingException {
         MimeMultipart words = new MimeMultipart("alternative", text(mail.plain(), "plain"), text(mail.html(), "html"));
         List<String> files = mail.calendar() == null ? List.of() : CalendarFile.each(mail.calendar());

@@ -18,7 +18,7 @@ import org.springframework.context.event.EventListener;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** A task waits for a person, or for one of several. */
+/** Notifies the assignee or the candidates of a new task. */
 @Component
 class TaskKind implements NoticeKind {
 
@@ -57,7 +57,7 @@ class TaskKind implements NoticeKind {
         return 10;
     }
 
-    /** Ballots are told by their round, and what there is to do at a session by its invitation. */
+    /** Skips ballots and session tasks, which the round's notification and the session's invitation cover. */
     @EventListener
     void on(TaskOpened task) {
         if ((task.seat() == null || task.inPerson()) && !task.process().equals(SESSION)) {
@@ -95,7 +95,7 @@ class TaskKind implements NoticeKind {
         return open ? Optional.of(told(occasion)) : Optional.empty();
     }
 
-    /** Several are called alike: of which project, condition or firm each one is. */
+    /** Names the task's project, condition or firm, because many tasks have the same title. */
     private String about(String task) {
         String subject = things.subjects(List.of(task)).getOrDefault(task, "");
         return subject.isEmpty() ? "" : ": " + subject;

@@ -22,16 +22,19 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * A task is late: whoever has it is reminded on the next working morning, and if it stays so the next one up is told. Each once for
- * each date.
+ * Reminds the assignee of an overdue task on the next working morning, and escalates if it stays overdue. Each mail is sent
+ * once per due date.
  */
 @Component
 class TaskLateKind implements NoticeKind {
 
-    /** Longer than the patience with any run of days off; what is older was told or is older than this notice. */
+    /**
+     * Longer than the escalation delay plus any run of days off. Older tasks were already reported, or predate this
+     * notification.
+     */
     private static final Duration FARTHEST = Duration.ofDays(30);
 
-    /** Working days before the next one up is told, as with what is open without a task. */
+    /** Working days before escalation, the same as for pending actions. */
     private static final int PATIENCE = 5;
 
     private static final String TOLD = "told";
@@ -116,7 +119,7 @@ class TaskLateKind implements NoticeKind {
         return News.of(holders(late), "notification.task-late", "/tasks/" + late.id());
     }
 
-    /** The director of the initiative; administrators where it is the director who is late. */
+    /** Escalates to the initiative's director, or to the administrators if the director's own task is overdue. */
     private News left(Late late) {
         Set<UUID> directors = readers.of(List.of(TeamRole.DIRECTOR.modelName() + "@" + late.initiative()));
         boolean own = holders(late).stream().anyMatch(directors::contains);

@@ -54,7 +54,7 @@ class TokenExpiryKind implements NoticeKind {
         return 200;
     }
 
-    /** Does not use {@link #remind}, because the notice must also appear where no mail server is configured. */
+    /** Does not use {@link #remind}, because the notification must also appear where no mail server is configured. */
     @OnTheHour
     void warn() {
         transaction.executeWithoutResult(status -> tokens.claimExpiring().forEach(token -> {

@@ -1,5 +1,5 @@
 /**
- * Sends email about events in other modules. A notice goes into an outbox in the same transaction as its cause and is
+ * Sends email about events in other modules. A notification goes into an outbox in the same transaction as its cause and is
  * delivered later.
  */
 @ApplicationModule(

@@ -2,7 +2,7 @@ package org.hito.notification.smtp;
 
 import java.util.regex.Pattern;
 
-/** What failed, fit for logs and pages: without addresses, on one line, not too long. */
+/** Formats errors for logs and pages: without mail addresses, on one line and limited in length. */
 public final class Masked {
 
     private static final Pattern ADDRESS = Pattern.compile("[^\\s<>()\"',;:]+@[^\\s<>()\"',;:]+");
@@ -10,7 +10,7 @@ public final class Masked {
 
     private Masked() {}
 
-    /** The innermost cause, which says most. */
+    /** Describes the root cause, which is the most informative. */
     public static String cause(Throwable failure) {
         Throwable cause = failure;
         while (cause.getCause() != null && cause.getCause() != cause) {

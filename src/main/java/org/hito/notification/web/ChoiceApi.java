@@ -13,7 +13,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** What the caller wants to be told by mail, and what was told. */
+/** The REST endpoints for the caller's notification preferences and received mails. */
 @RestController
 class ChoiceApi {
 

@@ -9,7 +9,7 @@ import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 
-/** What I want to be told, how often and in which language. */
+/** The page on which users choose how often they get each kind of notification, and in which language. */
 @Controller
 @RequestMapping("/me/notifications")
 class ChoicePages {

@@ -24,7 +24,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** The mails of the demonstration, which leave nowhere: to me, or to everybody. */
+/** Shows the demo's mails, which are never delivered: the current user's, or everyone's. */
 @Controller
 @Profile(DemoProfile.NAME)
 @RequestMapping("/mails")
@@ -62,7 +62,7 @@ class DemoMailPages {
         return "notification/mail-shown";
     }
 
-    /** As it would arrive. */
+    /** The mail's HTML as a recipient would see it. */
     @GetMapping("/{id}/html")
     ResponseEntity<String> html(@PathVariable UUID id) {
         return ResponseEntity.ok()

@@ -13,7 +13,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** How sending stands, for administrators; auditors may read. */
+/** The REST endpoints for the state of the mail queue, for administrators. Auditors may read. */
 @RestController
 @RequestMapping("/api/mail-queue")
 class MailQueueApi {

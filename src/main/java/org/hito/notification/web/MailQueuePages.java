@@ -20,7 +20,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** How sending stands. */
+/** The page that shows the mail queue and sends a test mail. */
 @Controller
 @RequestMapping("/mail-queue")
 class MailQueuePages {
@@ -55,7 +55,7 @@ class MailQueuePages {
         return "notification/queue";
     }
 
-    /** Whoever reloads the answer to a form comes back here. */
+    /** Redirects to the queue if the user reloads a form's response. */
     @GetMapping({"/retry", "/{id}/retry", "/test"})
     String back() {
         return PAGE;

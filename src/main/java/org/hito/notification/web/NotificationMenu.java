@@ -25,7 +25,7 @@ class NotificationMenu {
         return MenuEntry.of(MenuSection.ACCOUNT, 10, "menu.notifications", "/me/notifications");
     }
 
-    /** Without it people have to look by themselves whether something waits for them. */
+    /** The setup step for the mail server. Without one, users must check for pending work themselves. */
     @Bean
     @Order(10)
     FirstStep nameMailServer(@Value("${spring.mail.host:}") String host) {

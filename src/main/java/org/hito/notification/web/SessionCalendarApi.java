@@ -17,7 +17,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 
-/** A session for the reader's own calendar. */
+/** Serves a session as an iCalendar file. */
 @RestController
 @ApiTag(ApiSubject.SESSIONS)
 class SessionCalendarApi {

@@ -1,4 +1,4 @@
-/** What a person wants to be told, how sending stands, and the mails of the demonstration: pages and API. */
+/** The pages and REST endpoints for notification preferences, the mail queue and the demo's mails. */
 @NullMarked
 package org.hito.notification.web;
 
