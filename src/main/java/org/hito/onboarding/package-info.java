@@ -1,4 +1,4 @@
-/** Brings a running initiative into Hito from a workbook, with its projects, indicators, plans and money. */
+/** Imports an existing initiative from a workbook, with its projects, indicators, plans and money. */
 @ApplicationModule(
         allowedDependencies = {
             "annulment :: batch",

@@ -19,7 +19,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The invented initiative of the template. People write below it and forget it: what is left of it is nobody's. */
+/**
+ * The fictitious example initiative in the import template. Users often leave its rows in the file, so they are recognised
+ * as not being real data.
+ */
 @Component
 class ArrivalExample {
 
@@ -59,7 +62,7 @@ class ArrivalExample {
         from.valueStream().forEach(this::gather);
     }
 
-    /** The milestones ahead lie ahead whenever it is asked for. */
+    /** The example with its open milestones dated in the future. */
     ObjectNode today() {
         ObjectNode example = told.deepCopy();
         LocalDate day = calendar.today();
@@ -70,17 +73,17 @@ class ArrivalExample {
         return example;
     }
 
-    /** Whether somebody tries the template as it is. */
+    /** Whether the user is trying out the template with its example initiative. */
     boolean isTried(List<String> cells) {
         return cells.stream().anyMatch(told.path("name").stringValue()::equals);
     }
 
-    /** Whether a cell names somebody or something that there is in the example only. */
+    /** Whether a cell contains a name that exists only in the example. */
     boolean invented(String cell) {
         return invented.contains(cell);
     }
 
-    /** Whether a row stands in the example, word for word. */
+    /** Whether a row is an unchanged row of the example. */
     boolean untouched(SheetPart part, List<CellAnswer> row) {
         Map<String, List<String>> answers = row.stream()
                 .filter(CellAnswer::filled)

@@ -22,7 +22,7 @@ import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The workbook to fill in, with an invented initiative as an example, which is overwritten. */
+/** Writes the workbook template for importing an initiative. It contains a fictitious example to overwrite. */
 @Component
 public class ArrivalTemplate {
 
@@ -119,7 +119,7 @@ public class ArrivalTemplate {
                 .orElse(value);
     }
 
-    /** What can be chosen, by sheet and column. */
+    /** The allowed options, by sheet and column. */
     private Map<String, List<String>> choices(List<SheetPart> parts) {
         Map<String, List<String>> choices = new LinkedHashMap<>();
         for (SheetPart part : parts) {

@@ -41,7 +41,7 @@ final class FormVocabulary {
         return labels;
     }
 
-    /** The labels, and for actors also the headings that the organisations importer knows. */
+    /** The labels, and for participants also the headings that the organisations importer knows. */
     Vocabulary<String> headings(SheetPart part) {
         Vocabulary<String> headings = labels(part);
         if (part.list().equals(ACTORS)) {

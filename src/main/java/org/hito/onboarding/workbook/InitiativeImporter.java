@@ -34,8 +34,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Connects the workbook of an existing initiative, or one file for each sheet, to the common import flow. The scope is null for an
- * initiative that the workbook brings in, and otherwise the initiative that receives more of its past.
+ * Connects the workbook of an existing initiative, or one file for each sheet, to the common import flow. The scope is null
+ * if the workbook creates the initiative, and otherwise the initiative that receives more historical data.
  */
 @Component
 public class InitiativeImporter implements Importer {

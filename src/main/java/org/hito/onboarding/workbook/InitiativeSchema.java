@@ -87,7 +87,7 @@ final class InitiativeSchema implements ImportSchema {
                         .findFirst());
     }
 
-    /** "Name" and "City" alone do not make a sheet a list of actors. */
+    /** "Name" and "City" alone do not make a sheet a list of participants. */
     private boolean isDistinctive(ImportTarget target, Sheet sheet) {
         return !target.key().equals(FormVocabulary.ACTORS)
                 || target.recognise(sheet).contains("kind")

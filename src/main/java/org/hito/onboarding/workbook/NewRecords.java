@@ -13,7 +13,7 @@ import org.hito.organisation.register.RegisteredActor;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Finds the records that the forms of an import create on the side, so that its annulment covers them too. */
+/** Finds the records that the forms of an import create as a side effect, so that its annulment covers them too. */
 @Component
 class NewRecords {
 
@@ -34,7 +34,7 @@ class NewRecords {
                 .list());
     }
 
-    /** The actors and contributors of the initiative that were not registered before. */
+    /** The participants and contributors of the initiative that were not registered before. */
     List<ImportItem> organisationsSince(UUID initiative, Set<UUID> before) {
         return actors.of(initiative).stream()
                 .map(RegisteredActor::organisation)

@@ -6,11 +6,11 @@ import org.hito.spreadsheet.mapping.ProblemGroup;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What was read of the files that somebody brought.
+ * The result of reading the uploaded sheets.
  *
- * @param data answers to the form, right or wrong
- * @param faults all that is wrong, each with its place; nothing can be taken in before it is mended
- * @param unused sheets and columns that say nothing to the form
+ * @param data the answers to the form, valid or not
+ * @param faults all errors with their locations; nothing is imported until they are fixed
+ * @param unused sheets and columns that the form does not use
  * @param problems the faults, each message once
  * @param warnings every assumption, and everything that was not used
  */
@@ -22,9 +22,9 @@ public record ReadSheets(
         List<ImportWarning> warnings) {
 
     /**
-     * @param row as a spreadsheet counts; 0 where the whole sheet is meant
-     * @param column its heading, or what it should be called
-     * @param message how to mend it
+     * @param row the spreadsheet's row number; 0 for the whole sheet
+     * @param column its heading, or the expected heading
+     * @param message how to fix it
      */
     public record Fault(String sheet, int row, String column, String message) {}
 }

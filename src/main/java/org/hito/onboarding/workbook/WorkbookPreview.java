@@ -11,7 +11,7 @@ import tools.jackson.databind.node.ObjectNode;
  * What confirming an uploaded workbook would do.
  *
  * @param id of the upload
- * @param data the answers to the form {@code bring-in-initiative}; empty for an initiative that has arrived already
+ * @param data the answers to the form {@code bring-in-initiative}; empty for an initiative that is already imported
  * @param faults nothing is imported while there is one
  * @param problems the faults, each message once
  * @param decisions the earlier decisions that the council will be asked to confirm

@@ -17,8 +17,8 @@ import org.hito.spreadsheet.table.Workbook;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All sheets of a workbook: those of the form that brings the initiative in, and those of its past. Every sheet is recognised, so that
- * none is taken for another, but only those that the import needs are read.
+ * All sheets of a workbook: those of the initiative's import form, and those of its historical data. Every sheet is
+ * recognised, so that none is mistaken for another, but only those that the import needs are read.
  */
 final class WorkbookSchema implements ImportSchema {
 

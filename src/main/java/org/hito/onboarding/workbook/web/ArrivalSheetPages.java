@@ -27,7 +27,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseBody;
 import org.springframework.web.multipart.MultipartFile;
 
-/** The upload and the template of the workbook that brings an initiative in. */
+/** The pages for uploading the workbook that imports an initiative, and for downloading its template. */
 @Controller
 class ArrivalSheetPages {
 

@@ -26,7 +26,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.multipart.MultipartFile;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** The preview of a workbook, and the upload of a later one for an initiative that has arrived. */
+/** The preview of a workbook, and the upload of a further one for an initiative that is already imported. */
 @Controller
 class WorkbookPages {
 
