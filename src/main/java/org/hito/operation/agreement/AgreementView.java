@@ -8,11 +8,11 @@ import org.hito.platform.PastMoment;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The agreement of members as a reader sees it.
+ * The members' agreement as the current user sees it.
  *
- * @param version null, as are text and day, while nothing is written
- * @param signed all who signed any version, the newest first
- * @param missing members that have not signed the text that holds
+ * @param version null, like the text and date, if no agreement is written yet
+ * @param signed the signatures of all versions, newest first
+ * @param missing the members that have not signed the current version
  * @param may {@code write}, {@code record}
  */
 public record AgreementView(

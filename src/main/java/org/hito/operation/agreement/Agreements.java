@@ -10,7 +10,7 @@ import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Texts and signatures; what was written and signed stays. */
+/** SQL access to the versions and signatures of members' agreements. Both are append-only. */
 @Component
 class Agreements {
 
@@ -23,7 +23,7 @@ class Agreements {
         this.jdbc = jdbc;
     }
 
-    /** The text that holds. */
+    /** The current version. */
     Optional<Agreement> last(UUID initiative) {
         return jdbc.sql("SELECT * FROM operation_agreement WHERE initiative = ? ORDER BY version DESC LIMIT 1")
                 .param(initiative)
@@ -31,7 +31,7 @@ class Agreements {
                 .optional();
     }
 
-    /** Newest first, of every version; after a merge they are those of the organisation that stays. */
+    /** The signatures of all versions, newest first. After a merge they belong to the surviving organisation. */
     List<Signature> signatures(UUID initiative) {
         return jdbc.sql(
                         """

@@ -15,7 +15,7 @@ import org.hito.organisation.register.Organisations;
 import org.hito.organisation.register.RegisteredActor;
 import org.springframework.stereotype.Component;
 
-/** Organisations that take part in an initiative, and who speaks for them: their adviser, and their contacts with an account. */
+/** Finds an initiative's member organisations and who may sign for them: their adviser and their contacts with an account. */
 @Component
 class Members {
 
@@ -38,7 +38,7 @@ class Members {
         this.initiatives = initiatives;
     }
 
-    /** Names by id, in the order of the register. */
+    /** The members' names by id, in the order of the participant register. */
     Map<UUID, String> of(UUID initiative) {
         Map<UUID, String> members = new LinkedHashMap<>();
         register.of(initiative).stream()
@@ -47,21 +47,21 @@ class Members {
         return members;
     }
 
-    /** The member that an organisation is today, also where it was merged into another since. */
+    /** The organisation's current member id, following any merge. */
     UUID today(Map<UUID, String> members, UUID organisation) {
         return members.containsKey(organisation)
                 ? organisation
                 : organisations.mergedInto(organisation).orElse(organisation);
     }
 
-    /** What it is called today, also where it no longer takes part. */
+    /** The organisation's current name, even if it no longer participates. */
     String name(Map<UUID, String> members, UUID organisation) {
         UUID today = today(members, organisation);
         String name = members.get(today);
         return name == null ? organisations.known(today).name() : name;
     }
 
-    /** Those for which a person may sign. */
+    /** The members for which a person may sign. */
     Set<UUID> of(UUID initiative, UUID person) {
         Set<UUID> mine = new HashSet<>(contacts.organisationsOf(person, initiative));
         Initiative advised = initiatives.get(initiative);
@@ -77,7 +77,7 @@ class Members {
         return mine;
     }
 
-    /** Everybody who may sign for somebody. */
+    /** Everyone who may sign for any member. */
     Set<UUID> signers(UUID initiative) {
         Set<UUID> signers = new HashSet<>(contacts.in(initiative).keySet());
         Initiative advised = initiatives.get(initiative);

@@ -22,7 +22,10 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
-/** Whoever sees the initiative reads who has signed; whoever may sign for a member reads the text and that member alone. */
+/**
+ * Reads the members' agreement. Users who see the initiative get all signatures. Other users who may sign for a member get
+ * only the text and that member.
+ */
 @Component
 @Order(2)
 public class ReadAgreement implements BesideOverview {
@@ -54,7 +57,7 @@ public class ReadAgreement implements BesideOverview {
         this.commands = commands;
     }
 
-    /** Whether nobody writes or signs it any more. */
+    /** Whether the agreement can no longer be changed or signed. */
     public boolean over(UUID initiative) {
         return initiatives.status(initiative) == InitiativeStatus.CLOSED;
     }
@@ -100,12 +103,12 @@ public class ReadAgreement implements BesideOverview {
         return may;
     }
 
-    /** Whether the reader gets the pages of the initiative around it. */
+    /** Whether the reader may see the initiative's own pages and navigation. */
     public boolean seesInitiative(UUID id) {
         return access.seesMoreThanName(initiatives.get(id));
     }
 
-    /** @param papers whether the reader sees what was signed on paper, which is the team's to keep */
+    /** @param papers whether the reader may see the scans of paper signatures, which belong to the team */
     private AgreementView.Signed signed(Map<UUID, String> all, Signature it, boolean papers) {
         return new AgreementView.Signed(
                 members.name(all, it.organisation()),
@@ -116,7 +119,7 @@ public class ReadAgreement implements BesideOverview {
                 papers ? it.evidence() : List.of());
     }
 
-    /** Members that have not signed the text that holds. */
+    /** The members that have not signed the current version. */
     private List<UUID> missing(Map<UUID, String> all, Optional<Agreement> text, List<Signature> signatures) {
         if (text.isEmpty()) {
             return List.of();
@@ -128,7 +131,7 @@ public class ReadAgreement implements BesideOverview {
         return all.keySet().stream().filter(it -> !signed.contains(it)).toList();
     }
 
-    /** The same by name, for those who record a signature. */
+    /** The same with their names, for the form that records a signature. */
     Map<UUID, String> missing(UUID id) {
         Map<UUID, String> all = members.of(id);
         all.keySet().retainAll(missing(all, agreements.last(id), agreements.signatures(id)));

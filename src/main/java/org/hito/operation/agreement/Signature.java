@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Somebody has signed a version for an organisation.
+ * A signature of one agreement version on behalf of an organisation.
  *
- * @param signer as people call the person who signed
- * @param onPaper recorded by the team, with {@code evidence} where there is any; else signed with an account
- * @param person who recorded it, or signed
+ * @param signer the signer's display name
+ * @param onPaper whether the team recorded it, with any {@code evidence}; otherwise it was signed with an account
+ * @param person who recorded or signed it
  */
 record Signature(
         UUID id,

@@ -6,7 +6,10 @@ import org.hito.initiative.Initiatives;
 import org.hito.workflow.task.Notices;
 import org.springframework.stereotype.Component;
 
-/** Tells everybody who may sign for a member, on the start page, that there is a text to sign; what was told of one before goes. */
+/**
+ * Shows a notification about a new agreement version on the start page of everyone who may sign it, and withdraws the
+ * previous one.
+ */
 @Component
 class TellSigners {
 

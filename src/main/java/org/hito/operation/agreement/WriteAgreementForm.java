@@ -1,4 +1,4 @@
 package org.hito.operation.agreement;
 
-/** What members agree to. */
+/** The text of a new version of the members' agreement. */
 public record WriteAgreementForm(String text) {}

@@ -1,4 +1,4 @@
-/** What members of an initiative agree to, with rights and duties (Q27), and who has signed it for whom. */
+/** The members' agreement of an initiative, with its rights and duties (Q27), and its signatures. */
 @NullMarked
 package org.hito.operation.agreement;
 

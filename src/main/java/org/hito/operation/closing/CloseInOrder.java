@@ -21,8 +21,8 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Ends an initiative as its council has decided. Of each thing that was open stays who answers for it; projects, conditions, votes
- * and enrolments end by what the modules that own them hear.
+ * Closes an initiative as its council decided, and records who is responsible for each open item. Projects, conditions,
+ * votes and enrolments are ended by their own modules' event listeners.
  */
 @Component
 public class CloseInOrder {
@@ -53,9 +53,9 @@ public class CloseInOrder {
     }
 
     /**
-     * What becomes of things that one line named.
+     * The outcome for the items of one line.
      *
-     * @param money whether it is about what is here and not spent
+     * @param money whether it concerns money received and not spent
      */
     public record Decided(List<UUID> things, boolean money, Settled how) {}
 

@@ -8,7 +8,7 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.workflow.task.FormEntries;
 import org.springframework.stereotype.Component;
 
-/** What the director wrote when the initiative was closed; its last year says what became of each thing. */
+/** Provides the director's closing statement. The initiative's last year shows the outcome of each open item. */
 @Component
 class HowItEnded implements EndTold {
 

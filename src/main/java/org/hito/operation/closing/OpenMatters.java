@@ -21,7 +21,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** What is open when an initiative is to end: money that is here, and all that somebody would still wait for. */
+/** Lists what is still open when an initiative is closed: unspent money and all outstanding obligations. */
 @Component
 public class OpenMatters {
 
@@ -53,7 +53,7 @@ public class OpenMatters {
         this.balances = balances;
     }
 
-    /** Money that came and was not spent, a line for each giver, as the acting person reads it. */
+    /** The money received and not spent, one line per contributor, in the current user's language. */
     public List<Open> money(UUID initiative) {
         List<Contribution> all = contributions.of(initiative);
         Balances.Sheet sheet = balances.of(all);
@@ -64,7 +64,7 @@ public class OpenMatters {
                 .toList();
     }
 
-    /** Everything else; papers are always there. */
+    /** All other open items. The initiative's documents are always one of them. */
     public List<Open> of(UUID initiative) {
         List<Open> open = new ArrayList<>();
         for (Project it : projects.all(projects.running(initiative))) {

@@ -13,7 +13,7 @@ import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Votes did not always end with their initiative. Those that outlived it end at the next start: nobody could finish their tasks. */
+/** At startup, ends votes that earlier releases left open after their initiative closed. Nobody could complete their tasks. */
 @Component
 class OutlivedVotes {
 

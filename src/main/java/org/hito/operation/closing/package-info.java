@@ -1,4 +1,4 @@
-/** The orderly end of an initiative that its council closes: what is still open, and what becomes of it. */
+/** The orderly closure of an initiative by its council's decision: its open items and their outcomes. */
 @NullMarked
 package org.hito.operation.closing;
 

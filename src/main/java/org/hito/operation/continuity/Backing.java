@@ -7,10 +7,10 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A policy, a plan or a government that backs an initiative.
+ * A policy, plan or government that backs an initiative.
  *
  * @param ends its last day
- * @param prepared what is done so that the initiative goes on without it; null while nobody has said
+ * @param prepared how the initiative will continue without it; null if not recorded yet
  */
 public record Backing(
         UUID id,
@@ -27,7 +27,7 @@ public record Backing(
         GOVERNMENT
     }
 
-    /** Known without a row of its own: the same until its name or last day changes. */
+    /** A derived backing without its own row. Its id is stable until its name or last day changes. */
     static Backing known(UUID initiative, Kind kind, String name, LocalDate ends) {
         String told = initiative + " " + kind + " " + name + " " + ends;
         return new Backing(

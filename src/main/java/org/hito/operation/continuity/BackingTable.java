@@ -12,7 +12,7 @@ import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Rows of what backs initiatives. */
+/** SQL access to the backings of initiatives. */
 @Component
 class BackingTable {
 
@@ -33,7 +33,10 @@ class BackingTable {
                 .list();
     }
 
-    /** What phase I says now of the initiative that it stands under, for many at once: the start page asks. */
+    /**
+     * The latest phase I hypothesis form of each initiative, which names its policies. Loaded in one query for the start
+     * page.
+     */
     Map<UUID, JsonNode> hypotheses(Collection<UUID> initiatives) {
         return jdbc
                 .sql(
@@ -49,7 +52,7 @@ class BackingTable {
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    /** Of those that have a row. */
+    /** The names of the backings that have a row. */
     Map<UUID, String> names(Collection<UUID> ids) {
         return jdbc
                 .sql("SELECT id, name FROM operation_backing WHERE id = ANY (?)")

@@ -17,7 +17,7 @@ import org.hito.platform.CommunityCalendar;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 
-/** All that backs an initiative: what phase I named, the governments of its territory, and what was added since. */
+/** Collects an initiative's backings: the policies named in phase I, the governments of its territory, and those added later. */
 @Component
 class Backings {
 
@@ -28,7 +28,7 @@ class Backings {
     private final CommunityCalendar calendar;
     private final MonthsAhead months;
 
-    /** @param months setting of how long before an end it is to be prepared */
+    /** @param months how many months before its end a backing needs a preparation */
     Backings(BackingTable table, GovernmentTermsSetting terms, CommunityCalendar calendar, MonthsAhead months) {
         this.table = table;
         this.terms = terms;
@@ -36,7 +36,7 @@ class Backings {
         this.months = months;
     }
 
-    /** Of one initiative or several, what ends first before the others. */
+    /** The backings of these initiatives, earliest end first. */
     List<Backing> of(Collection<Initiative> initiatives) {
         Set<UUID> ids = initiatives.stream().map(Initiative::id).collect(Collectors.toSet());
         Map<UUID, Backing> all = new HashMap<>();
@@ -48,12 +48,12 @@ class Backings {
                 .toList();
     }
 
-    /** Of those that somebody told of; what is only known has a name while its initiative has it. */
+    /** The names of stored backings. A derived backing has a name only while its initiative still has it. */
     Map<UUID, String> told(Collection<UUID> ids) {
         return table.names(ids);
     }
 
-    /** Phase I tells the year until which a policy holds: to its last day. */
+    /** Phase I gives the last year of a policy, which is valid until 31 December. */
     private static Stream<Backing> policies(UUID initiative, JsonNode hypothesis) {
         return hypothesis
                 .path("policies")
@@ -72,7 +72,7 @@ class Backings {
                 .map(it -> Backing.known(initiative.id(), Kind.GOVERNMENT, it.government(), it.next(calendar.today())));
     }
 
-    /** It ends soon, and nobody has said what is prepared. What has ended already is too late to prepare. */
+    /** Whether it ends soon and has no preparation yet. One that has already ended is no longer due. */
     boolean due(Backing it) {
         return it.prepared() == null
                 && !calendar.past(it.ends())

@@ -6,7 +6,7 @@ import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Ends that an open task asks to prepare. */
+/** Stores which expiring backings have an open preparation task. */
 @Component
 class ComingEndTable {
 
@@ -33,7 +33,7 @@ class ComingEndTable {
                 .single();
     }
 
-    /** False where a task asks for it already. */
+    /** Returns false if it already has a task. */
     boolean add(Backing it) {
         return jdbc.sql("INSERT INTO operation_coming_end (backing, initiative) VALUES (?, ?) ON CONFLICT DO NOTHING")
                         .params(it.id(), it.initiative())
@@ -41,7 +41,7 @@ class ComingEndTable {
                 == 1;
     }
 
-    /** False where no task asks for it. */
+    /** Returns false if it has no task. */
     boolean remove(UUID backing) {
         return jdbc.sql("DELETE FROM operation_coming_end WHERE backing = ?")
                         .param(backing)

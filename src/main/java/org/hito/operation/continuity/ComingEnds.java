@@ -15,7 +15,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** What ends soon becomes a task of the director. The backing is the business key of {@code coming-end}. */
+/** Opens a task for the director when a backing is about to end. The backing's id is the business key of {@code coming-end}. */
 @Component
 public class ComingEnds {
 
@@ -36,8 +36,8 @@ public class ComingEnds {
     }
 
     /**
-     * Opens a task for each end that is near and has none, and drops those that nobody can prepare any more: over, or known by another
-     * name or day. A second node finds them asked.
+     * Opens a task for each expiring backing that has none. Cancels the tasks of backings that have ended or whose name or
+     * date changed. Another instance creates no duplicates.
      */
     @Transactional
     @Scheduled(initialDelayString = "1h", fixedDelayString = "1h")
@@ -55,7 +55,7 @@ public class ComingEnds {
                 .forEach(it -> overtaken(it.backing()));
     }
 
-    /** It may end soon already when somebody notes it down. */
+    /** Opens the task at once if a newly added backing already ends soon. */
     @Transactional(propagation = Propagation.MANDATORY)
     void noted(Backing it) {
         if (backings.due(it)) {
@@ -72,7 +72,7 @@ public class ComingEnds {
         }
     }
 
-    /** The end that an open task is about. */
+    /** The backing that an open task is about. */
     public Backing asked(UUID id) {
         return backings.of(List.of(initiatives.get(table.initiative(id)))).stream()
                 .filter(it -> it.id().equals(id))
@@ -80,7 +80,7 @@ public class ComingEnds {
                 .orElseThrow();
     }
 
-    /** What ends, by its id, for lists of tasks that are open or done; nothing is kept of what was overtaken. */
+    /** The backings' names by id, for lists of open and completed tasks. Cancelled tasks have no stored name. */
     public Map<UUID, String> names(Set<UUID> ids) {
         Map<UUID, String> names = new HashMap<>(backings.told(ids));
         Set<UUID> initiativesOfOthers = table.all().stream()
@@ -95,12 +95,12 @@ public class ComingEnds {
         return names;
     }
 
-    /** Its own task is done. */
+    /** Records that the backing's task was completed. */
     void settled(UUID backing) {
         table.remove(backing);
     }
 
-    /** The task has nothing left to ask. */
+    /** Cancels the backing's task, which is no longer needed. */
     void overtaken(UUID backing) {
         if (table.remove(backing)) {
             processes.tell(PREPARED, PROCESS, backing.toString(), Map.of());

@@ -19,7 +19,7 @@ final class GovernmentTerms {
             DateTimeFormatter.ofPattern("d/M/uuuu").withResolverStyle(ResolverStyle.STRICT);
     private static final int MAX_YEARS = 20;
 
-    /** @param years from one end to the next */
+    /** @param years the length of a term */
     record Term(String territory, String government, LocalDate ends, int years) {
 
         /** @param typed whether a person entered it. The server setting also accepts empty parts and any length. */

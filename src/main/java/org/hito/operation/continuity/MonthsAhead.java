@@ -6,7 +6,7 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
-/** How many months before what backs an initiative ends its director is asked to prepare for it. */
+/** The setting for how many months before a backing ends the director is asked to prepare for it. */
 @Component
 @Order(61)
 class MonthsAhead extends NumberSetting {

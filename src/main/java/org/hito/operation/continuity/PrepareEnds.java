@@ -18,11 +18,14 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Whoever sees an initiative sees what backs it and until when; its director adds to it and says what is prepared for each end. */
+/**
+ * Lists an initiative's backings and their end dates for anyone who sees it. Its director adds backings and records a
+ * preparation for each end.
+ */
 @Component
 public class PrepareEnds {
 
-    /** @param due it is time to say what is prepared */
+    /** @param due whether a preparation is needed now */
     @Schema(name = "BackingLine")
     public record Line(Backing backing, boolean due) {}
 
@@ -51,14 +54,14 @@ public class PrepareEnds {
         this.clock = clock;
     }
 
-    /** What ends first before the others. */
+    /** Earliest end first. */
     public List<Line> lines(UUID initiative) {
         return backings.of(List.of(access.visible(initiative))).stream()
                 .map(it -> new Line(it, backings.due(it)))
                 .toList();
     }
 
-    /** Only the director records backings and preparations, while the initiative is at work. */
+    /** Only the director records backings and preparations, while the initiative is active. */
     Permission permission(Initiative initiative) {
         return access.permission(initiative, TeamRole.DIRECTOR)
                 .and(initiative.status().work());
@@ -81,7 +84,7 @@ public class PrepareEnds {
         return prepared;
     }
 
-    /** Does the task that asked for it. */
+    /** Records the preparation that was entered in the backing's task. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void asked(UUID id, String how) {
         keep(coming.asked(id), how);

@@ -7,11 +7,11 @@ import org.hito.command.ExtraKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What backs an initiative, as it is sent.
+ * The request to add a backing.
  *
  * @param kind POLICY, PLAN or GOVERNMENT
  * @param ends its last day
- * @param others keys that have no place in it
+ * @param others unknown keys
  */
 public record SentBacking(
         @Nullable String kind,

@@ -7,9 +7,9 @@ import org.hito.command.ExtraKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is done so that an initiative goes on without something that backs it.
+ * The request that records how an initiative will continue after a backing ends.
  *
- * @param others keys that have no place in it
+ * @param others unknown keys
  */
 public record SentPreparation(
         @Nullable String prepared, @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)

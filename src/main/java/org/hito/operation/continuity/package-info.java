@@ -1,4 +1,4 @@
-/** What backs an initiative and ends some day: policies, plans and governments, with what is prepared for it. */
+/** The policies, plans and governments that back an initiative, their end dates, and the preparations for those ends. */
 @NullMarked
 package org.hito.operation.continuity;
 

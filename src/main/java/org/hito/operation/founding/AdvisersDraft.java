@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * What is left to seat of an advisory council, as it was designed: names of firms become firms of the register, names of people
- * become accounts. What is not known stays open, so that the proposal holds as it stands.
+ * Proposes holders for the unfilled seats of an advisory council from the phase III design. It matches firm names to the
+ * directory and people's names to accounts. Unmatched values stay open, so the proposal is valid as it is.
  */
 @Component
 public class AdvisersDraft {
@@ -34,14 +34,14 @@ public class AdvisersDraft {
     static final int ADVISERS = 9;
 
     /**
-     * @param designed as phase III wrote it, or empty
-     * @param holder who was to hold it, by name; empty where nobody was named
-     * @param firm id of a firm of the cluster, or null
-     * @param person null while nobody of that name has an account
+     * @param designed the seat as phase III described it, or empty
+     * @param holder the name of the intended holder; empty if nobody was named
+     * @param firm the id of a firm of the cluster, or null
+     * @param person null if nobody with that name has an account
      */
     public record Place(String designed, String holder, @Nullable UUID firm, @Nullable UUID person, FirmPost post) {}
 
-    /** @param firms and people that may still be chosen, by id */
+    /** @param firms the firms that can still be chosen, by id; {@code people} likewise */
     public record Draft(List<Place> places, Map<UUID, String> firms, Map<UUID, String> people) {}
 
     private final Initiatives initiatives;
@@ -78,7 +78,7 @@ public class AdvisersDraft {
         return new Draft(places(id, known, seats, free.keySet(), accounts), free, accounts);
     }
 
-    /** Names of those whose firm has a place and who cannot take it, since nobody has made their account. */
+    /** The names of intended advisers whose firm has a seat but who have no account yet. */
     List<String> withoutAccount(UUID id) {
         Set<String> known = people.enabled().stream()
                 .map(it -> FirmsOfCluster.plain(it.displayName()))
@@ -93,7 +93,7 @@ public class AdvisersDraft {
                 .toList();
     }
 
-    /** Seated ones are not asked about again; vacant seats keep their firm. */
+    /** Filled seats are omitted. Vacant seats keep their firm. */
     private List<Place> places(
             UUID id, KnownFirms known, List<Seat> seats, Collection<UUID> free, Map<UUID, String> accounts) {
         Set<UUID> firmsLeft = new HashSet<>(free);
@@ -142,7 +142,7 @@ public class AdvisersDraft {
         return free;
     }
 
-    /** Nobody advises what they direct or work for, and administrators and auditors sit nowhere. */
+    /** The eligible accounts. The initiative's team, administrators and auditors cannot be advisers. */
     private Map<UUID, String> accounts(UUID id, List<Seat> seats) {
         Set<UUID> others = team.of(id).stream().map(Team.Member::person).collect(Collectors.toCollection(HashSet::new));
         seats.stream().map(Seat::holder).filter(Objects::nonNull).forEach(others::add);

@@ -16,8 +16,8 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Advisers who were named and have no account: administrators see whose is missing, and once it is there the task to name advisers
- * comes back with that person in it.
+ * Shows administrators which named advisers have no account. When one is created, it reopens the task to name advisers, with
+ * that person proposed.
  */
 @Component
 class AdvisersWithoutAccount implements AwaitedActs {
@@ -71,7 +71,7 @@ class AdvisersWithoutAccount implements AwaitedActs {
                 .forEach(open::again);
     }
 
-    /** Those that were asked to name their advisers, answered, and still have places that nobody holds. */
+    /** The initiatives that completed the task to name advisers and still have vacant seats. */
     private List<Initiative> incomplete() {
         return initiatives.all(foundings.withoutAllAdvisers(calendar.today()));
     }

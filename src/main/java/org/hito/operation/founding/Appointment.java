@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Somebody directs an initiative for a term.
+ * A director's term of office.
  *
- * @param profile what the person brings, as the design of phase III names it (Q29)
- * @param until last day, included
+ * @param profile the person's qualifications, as the phase III design names them (Q29)
+ * @param until the last day, inclusive
  */
 public record Appointment(
         UUID id,

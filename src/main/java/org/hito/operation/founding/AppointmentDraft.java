@@ -10,7 +10,10 @@ import org.hito.initiative.Initiatives;
 import org.hito.platform.CommunityCalendar;
 import org.springframework.stereotype.Component;
 
-/** The next term of whoever directs an initiative: from today, or from the end of the last one; two years, our own measure. */
+/**
+ * Proposes the director's next term, from today or from the end of the last one. Its length of two years is Hito's own
+ * choice.
+ */
 @Component
 public class AppointmentDraft {
 

@@ -56,7 +56,7 @@ class AppointmentRecords implements RecordDeclaration {
                         Set.of(ADVISERS_NAMED, DIRECTOR_APPOINTED, GROUPS_FOUNDED),
                         List.of("founded"),
                         "done_at < opened_at + interval '1 second'"),
-                // what was there already as somebody looked was founded at that moment
+                // Something that already existed when its founding was opened counts as founded at that moment.
                 founded(
                                 Set.of(ADVISERS_NAMED, DIRECTOR_APPOINTED, GROUPS_FOUNDED),
                                 List.of("founded"),
@@ -70,7 +70,7 @@ class AppointmentRecords implements RecordDeclaration {
                 gone(Founded.GROUPS, GROUPS_FOUNDED));
     }
 
-    /** Without an entry only what was there already as somebody looked is founded. */
+    /** A founding needs an audit entry, unless the thing already existed when the founding was opened. */
     private Comparison founded(Founded thing, String event) {
         return founded(
                         Set.of(event),
@@ -79,7 +79,7 @@ class AppointmentRecords implements RecordDeclaration {
                 .alwaysEntered();
     }
 
-    /** What was founded stays on the list, unless its initiative was said to stand elsewhere since. */
+    /** A completed founding must keep its row, unless the initiative's imported phase was corrected later. */
     private Comparison gone(Founded thing, String event) {
         return new Comparison(
                         "initiative",

@@ -9,7 +9,7 @@ import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Appointments of directors; none is changed, a later one takes its place. */
+/** Stores the appointments of directors. They are never changed; a later one supersedes an earlier one. */
 @Component
 public class Appointments {
 
@@ -32,7 +32,7 @@ public class Appointments {
 
     private record Of(UUID initiative) {}
 
-    /** The one that counts. */
+    /** The current appointment. */
     public Optional<Appointment> last(UUID initiative) {
         return of(initiative).stream().findFirst();
     }

@@ -8,16 +8,16 @@ import org.hito.workflow.task.FormEntry;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 
-/** The organisation as phase III designed it; empty where an initiative came past that phase without it. */
+/** Reads the organisation that phase III designed. It is empty for an initiative that passed that phase without a design. */
 @Component
 class Design {
 
     private static final String FORM = "design-organisation";
 
-    /** As it was written: names, not people. */
+    /** A seat as entered, with names rather than ids. */
     record Seat(String firm, String holder, String post) {}
 
-    /** @param members who would make it up, in words */
+    /** @param members the intended members, as free text */
     record Group(String theme, String members) {}
 
     private final FormEntries entries;

@@ -13,7 +13,7 @@ import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Initiatives that were formalised before anything was founded get the same tasks, once and without anybody's help. */
+/** At startup, opens the founding tasks, once, for initiatives that were formalised before Hito had foundings. */
 @Component
 class EarlierDesigns {
 

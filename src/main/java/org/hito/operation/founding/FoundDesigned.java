@@ -20,12 +20,15 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Turns what the director has confirmed of a design into the real thing. */
+/**
+ * Creates the advisory council, director's appointment and working groups that the director confirmed from the phase III
+ * design.
+ */
 @Component
 @Transactional(propagation = Propagation.MANDATORY)
 public class FoundDesigned {
 
-    /** @param person null where nobody is known yet */
+    /** @param person null if the holder is not known yet */
     public record Named(UUID firm, @Nullable UUID person, FirmPost post) {}
 
     private static final Locale SPANISH = Locale.forLanguageTag("es");
@@ -67,7 +70,7 @@ public class FoundDesigned {
         this.clock = clock;
     }
 
-    /** While no firm is known there is no council either: one without anybody in it would be asked in vain. */
+    /** Creates no council until a firm is known, because an empty one could not answer consultations. */
     public void council(UUID id, List<Named> named) {
         Founding founding = foundings.get(id);
         Initiative initiative = initiatives.get(founding.initiative());
@@ -86,7 +89,7 @@ public class FoundDesigned {
                 OpenFoundings.entry(founding, "operation.advisers-named").with("held", held));
     }
 
-    /** Bodies have names of their own, initiatives may share one. */
+    /** Body names must be unique, while initiatives may share a name. */
     private String name(Initiative initiative) {
         String name = messages.getMessage("founding.council-name", new Object[] {initiative.name()}, SPANISH);
         boolean taken = bodies.all().stream().anyMatch(it -> it.name().equals(name));

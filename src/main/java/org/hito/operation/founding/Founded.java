@@ -1,10 +1,10 @@
 package org.hito.operation.founding;
 
-/** What a design is turned into. */
+/** The structures that are founded from the phase III design. */
 public enum Founded {
-    /** The advisory council with its nine (Q31). */
+    /** The advisory council with its nine members (Q31). */
     ADVISERS,
-    /** Who directs, with which profile and until when (Q29). */
+    /** The director's appointment, with its profile and term (Q29). */
     DIRECTION,
     GROUPS
 }

@@ -18,7 +18,7 @@ import org.hito.project.register.WorkingGroup;
 import org.hito.project.register.WorkingGroups;
 import org.springframework.stereotype.Component;
 
-/** How far the design of an initiative exists, read from what is really there: whoever founded it, and by which way. */
+/** Determines how much of an initiative's design exists. It reads the actual records, regardless of how they were created. */
 @Component
 public class FoundedSoFar implements DesignedThings {
 
@@ -78,12 +78,12 @@ public class FoundedSoFar implements DesignedThings {
         };
     }
 
-    /** Whoever takes a group out of the proposal has decided that there is none. */
+    /** Whether the task for groups is done. Removing a group from the proposal counts as deciding against it. */
     private boolean decided(UUID initiative) {
         return foundings.of(initiative, Founded.GROUPS).filter(it -> !it.open()).isPresent();
     }
 
-    /** Seats of the advisory council that somebody holds. */
+    /** The filled seats of the advisory council. */
     List<Seat> advisers(Initiative initiative) {
         UUID body = initiative.advisoryBody();
         return body == null
@@ -91,7 +91,7 @@ public class FoundedSoFar implements DesignedThings {
                 : bodies.seats(body).stream().filter(it -> it.holder() != null).toList();
     }
 
-    /** Groups that were designed and that nobody has formed, by whatever spelling of their theme. */
+    /** The designed groups that are not formed yet. Themes are compared ignoring spelling differences. */
     List<Design.Group> groupsToCome(UUID initiative) {
         Set<String> formed = groups.of(initiative).stream()
                 .map(WorkingGroup::theme)

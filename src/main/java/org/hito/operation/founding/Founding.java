@@ -5,9 +5,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * That something designed is to be founded, or was; its id is the business key of the model {@code founding}.
+ * The founding of one designed structure, open or done. Its id is the business key of the model {@code founding}.
  *
- * @param doneAt null while somebody has the task
+ * @param doneAt null while its task is open
  */
 public record Founding(UUID id, UUID initiative, Founded thing, Instant openedAt, @Nullable Instant doneAt) {
 

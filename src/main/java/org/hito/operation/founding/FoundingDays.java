@@ -7,7 +7,10 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.WorkingDays;
 import org.springframework.stereotype.Component;
 
-/** Until when something designed should exist, and how long before its end a term is looked at. Our own measure: the method names none. */
+/**
+ * Calculates the due dates of founding tasks, and when a director's term is up for renewal. The periods are Hito's own
+ * choice; the method gives none.
+ */
 @Component
 public class FoundingDays {
 
@@ -26,7 +29,7 @@ public class FoundingDays {
         this.clock = clock;
     }
 
-    /** A term that runs out is renewed before its last day is over. */
+    /** The renewal of a term is due by its last day. */
     public Instant due(Founding founding) {
         Instant usual = days.endOfWorkingDay(TO_FOUND, clock.instant());
         return founding.thing() != Founded.DIRECTION || founding.open()
@@ -39,8 +42,8 @@ public class FoundingDays {
     }
 
     /**
-     * When the end of the term becomes a task: in time, and not before the day after the appointment. It says the same whenever it
-     * is asked, as a timer is held against it when it fires.
+     * When the renewal task opens: ahead of the term's end, but not before the day after the appointment. The result must be
+     * stable, because the timer is compared with it when it fires.
      */
     public Instant ahead(Founding founding) {
         Appointment term = appointments.last(founding.initiative()).orElseThrow();

@@ -2,14 +2,14 @@ package org.hito.operation.founding;
 
 import java.util.Set;
 
-/** The model that leads one founding; its business key is the id of the founding. */
+/** Constants of the process model that runs one founding. Its business key is the founding's id. */
 public final class FoundingModel {
 
     public static final String ID = "founding";
 
     static final String INITIATIVE = "initiativeId";
 
-    /** Which way it goes: the name of a {@link Founded}. */
+    /** The variable that selects the path: the name of a {@link Founded}. */
     static final String FOUNDS = "founds";
 
     /** Message that ends the wait for the end of a term. */

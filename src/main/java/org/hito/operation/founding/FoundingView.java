@@ -6,17 +6,17 @@ import org.hito.platform.PastMoment;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an initiative has of its design.
+ * The founding progress of an initiative.
  *
  * @param things empty until its council has approved the design
  */
 public record FoundingView(UUID initiative, List<Thing> things) {
 
     /**
-     * @param told how it stands, in the reader's language
-     * @param details people, groups
-     * @param task the open one of the reader, or null
-     * @param may {@code take-up} where the reader may open the task again
+     * @param told the status text, in the reader's language
+     * @param details the names of people or groups
+     * @param task the reader's open task, or null
+     * @param may {@code take-up} if the reader may reopen the task
      */
     public record Thing(
             Founded thing,

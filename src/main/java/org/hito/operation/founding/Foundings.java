@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** What is being founded and was, for use cases. */
+/** Stores open and completed foundings. */
 @Component
 public class Foundings {
 
@@ -48,14 +48,14 @@ public class Foundings {
         return of(initiative).stream().filter(it -> it.thing() == thing).findFirst();
     }
 
-    /** Initiatives whose design was looked at, whatever came of it. */
+    /** The initiatives that have foundings, in any state. */
     Set<UUID> initiatives() {
         return jdbc.sql("SELECT DISTINCT initiative FROM operation_founding")
                 .query(UUID.class)
                 .set();
     }
 
-    /** Initiatives that are not over, whose advisers were named and do not fill their council on that day. */
+    /** The open initiatives that have named advisers but whose advisory council is not full on that day. */
     List<UUID> withoutAllAdvisers(LocalDate day) {
         return jdbc.sql(
                         """
@@ -72,7 +72,7 @@ public class Foundings {
                 .list();
     }
 
-    /** False where the initiative has it already: of two who begin one does. */
+    /** Returns false if the initiative already has it. Of two concurrent calls, only one succeeds. */
     boolean add(Founding founding) {
         return jdbc.sql(
                                 """
@@ -94,7 +94,7 @@ public class Foundings {
                 .update();
     }
 
-    /** Forgets what is still to be founded; its ids. */
+    /** Deletes the open foundings and returns their ids. */
     List<UUID> dropOpen(UUID initiative) {
         return jdbc.sql("DELETE FROM operation_founding WHERE initiative = ? AND done_at IS NULL RETURNING id")
                 .param(initiative)
@@ -102,7 +102,7 @@ public class Foundings {
                 .list();
     }
 
-    /** False where it is open: of two who take it up one does. */
+    /** Returns false if it is already open. Of two concurrent calls, only one succeeds. */
     boolean reopen(UUID id, Instant at) {
         return jdbc.sql(
                                 "UPDATE operation_founding SET done_at = NULL, opened_at = ? WHERE id = ? AND done_at IS NOT NULL")

@@ -7,7 +7,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Groups that were designed and are not there, each with the director as its first member. */
+/** Proposes the designed working groups that do not exist yet, each with the director as its first member. */
 @Component
 public class GroupsDraft {
 

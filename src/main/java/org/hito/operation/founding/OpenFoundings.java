@@ -22,7 +22,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Opens a task for each thing that was designed and is not there; what exists already is left as it is. */
+/** Opens a founding task for each designed structure that does not exist yet. */
 @Component
 @Transactional(propagation = Propagation.MANDATORY)
 public class OpenFoundings {
@@ -69,7 +69,7 @@ public class OpenFoundings {
         }
     }
 
-    /** Somebody wants to found the rest of it, or there is a new director to appoint. */
+    /** Reopens a founding, to complete it or to appoint a new director. */
     void again(Founding founding) {
         String key = founding.id().toString();
         if (foundings.reopen(founding.id(), clock.instant())
@@ -90,7 +90,7 @@ public class OpenFoundings {
                         founding.thing().name()));
     }
 
-    /** Who stands in for a while is appointed by nobody. */
+    /** An acting director needs no appointment. */
     @EventListener
     public void on(DirectionPassed event) {
         if (event.kind() == DirectionKind.SUCCESSOR) {
@@ -98,7 +98,7 @@ public class OpenFoundings {
         }
     }
 
-    /** Whatever ended the initiative. */
+    /** Ends the foundings, whatever closed the initiative. */
     @EventListener
     public void on(InitiativeClosed event) {
         foundings
@@ -107,7 +107,7 @@ public class OpenFoundings {
                         "initiative.withdrawn", FoundingModel.ID, it.id().toString(), Map.of()));
     }
 
-    /** Nothing is founded of a design that is still to come. */
+    /** Drops the open foundings if the corrected initiative has no approved design yet. */
     @EventListener
     public void on(InitiativePlacedAnew event) {
         UUID id = event.initiative();
@@ -118,7 +118,7 @@ public class OpenFoundings {
         }
     }
 
-    /** @param event what was founded */
+    /** @param event the audit entry that says what was founded */
     void done(Founding founding, TrailEntry event) {
         Instant now = clock.instant();
         foundings.done(founding.id(), now);

@@ -9,7 +9,7 @@ import org.hito.workflow.task.FormTextSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Tells the profile of a director as the form of the appointment words it. */
+/** Labels a director's profile with the texts of the appointment form. */
 @Component
 class ProfileWords {
 

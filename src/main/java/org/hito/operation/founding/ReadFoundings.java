@@ -22,7 +22,7 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
-/** Tells whoever sees an initiative what there is of its design, and its team how to go on. */
+/** Shows how much of an initiative's design is founded to anyone who sees it, and the next steps to its team. */
 @Component
 @Order(1)
 public class ReadFoundings implements BesideOverview {

@@ -9,7 +9,7 @@ import org.hito.initiative.FirmsOfCluster;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
 
-/** Names by which a design keeps a seat for somebody still to be found. */
+/** Recognises the placeholder names that a design uses for seats without a holder. */
 @Component
 class SeatsToName {
 

@@ -1,6 +1,6 @@
 /**
- * What phase III designed comes into being (Q28, Q29, Q31): advisory council, appointment of the director, working groups. It runs
- * beside phase IV and the years, and stops neither.
+ * Founds what phase III designed (Q28, Q29, Q31): the advisory council, the director's appointment and working groups. It
+ * runs in parallel with phase IV and the operating years, and blocks neither.
  */
 @NullMarked
 package org.hito.operation.founding;

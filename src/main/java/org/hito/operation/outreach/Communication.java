@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Something that an initiative told an audience.
+ * A message that an initiative communicated to an audience.
  *
  * @param reach how many people it reached
- * @param material ids of documents: brochure, recording, press cutting
+ * @param material ids of documents, such as a brochure, recording or press cutting
  */
 public record Communication(
         UUID id,

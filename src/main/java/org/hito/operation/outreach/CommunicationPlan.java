@@ -12,13 +12,13 @@ import org.hito.workflow.task.FormEntries;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 
-/** Reads in the plan of phase IV what is to be told next. */
+/** Derives the next communications from the communication plan of phase IV. */
 @Component
 class CommunicationPlan {
 
     private static final String FORM = "plan-communication";
 
-    /** What is told as needed is planned once. */
+    /** The interval of each frequency. An "as needed" communication has none and is planned once. */
     private static final Map<String, Period> EVERY = Map.of(
             "WEEKLY", Period.ofWeeks(1),
             "MONTHLY", Period.ofMonths(1),

@@ -7,7 +7,7 @@ import org.hito.register.RecordStore;
 import org.hito.register.Register;
 import org.springframework.stereotype.Component;
 
-/** What an initiative told, and is to tell next, for whoever sees it. */
+/** Reads an initiative's past and planned communications, for anyone who sees it. */
 @Component
 public class Communications {
 

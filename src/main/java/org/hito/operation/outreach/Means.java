@@ -1,6 +1,6 @@
 package org.hito.operation.outreach;
 
-/** How it reaches them (Q26); the constants are those of the plan of communication. */
+/** The channel of a communication (Q26). The constants match the communication plan's form. */
 public enum Means {
     TAILORED_TALKS,
     MASS_EVENTS,

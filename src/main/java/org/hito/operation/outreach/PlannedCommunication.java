@@ -4,10 +4,10 @@ import java.time.LocalDate;
 import java.util.List;
 
 /**
- * What the plan of communication asks for next.
+ * The next communication that the plan calls for.
  *
- * @param message what this audience is to know
- * @param due when, counted from the last time that this audience was told something
+ * @param message what this audience should know
+ * @param due the date, counted from the last communication to this audience
  */
 public record PlannedCommunication(
         PublicAudience audience, List<Means> means, String message, String owner, LocalDate due) {}

@@ -1,6 +1,6 @@
 package org.hito.operation.outreach;
 
-/** Whom an initiative addresses (Q26); the constants are those of the plan of communication. */
+/** The audience of a communication (Q26). The constants match the communication plan's form. */
 public enum PublicAudience {
     COUNCILS_ASSEMBLIES,
     CABINETS,

@@ -1,4 +1,4 @@
-/** What an initiative tells whom by which means, how many it reaches, and what comes next by its plan of communication. */
+/** An initiative's communications: their audiences, channels and reach, and those that its communication plan calls for next. */
 @NamedInterface("outreach")
 @NullMarked
 package org.hito.operation.outreach;

@@ -11,15 +11,15 @@ import java.util.stream.Stream;
 import org.hito.platform.WorkingDays;
 
 /**
- * What another end of an action moves.
+ * The rescheduling of one plan action, caused by a changed end date.
  *
- * @param workingDays from the day before to the new one; below zero where it is earlier
+ * @param workingDays from the old date to the new one; negative if it moves earlier
  */
 public record ActionMove(YearAction before, YearAction after, int workingDays) {
 
     /**
-     * The action first, then those that wait for it, and those that wait for them. One that waits for several moves by the working
-     * days by which the last of them ends later; one that is done waits for nothing any more.
+     * Returns the move of the action, then those of its direct and indirect dependants. An action with several predecessors
+     * moves by as many working days as the last of them ends later. A finished action does not move.
      */
     public static List<ActionMove> of(
             List<YearAction> plan, YearAction action, LocalDate end, boolean following, WorkingDays calendar) {
@@ -47,7 +47,7 @@ public record ActionMove(YearAction before, YearAction after, int workingDays) {
                 .toList();
     }
 
-    /** By how many working days the last of them ends later than it did. */
+    /** By how many working days the end of the last predecessor moves. */
     private static int later(
             List<YearAction> plan, Set<Integer> awaited, Map<Integer, ActionMove> moved, WorkingDays calendar) {
         if (awaited.stream().noneMatch(moved::containsKey)) {
@@ -60,7 +60,10 @@ public record ActionMove(YearAction before, YearAction after, int workingDays) {
         return calendar.shift(last(awaited, it -> plan.get(it).end()), last(awaited, it -> end(plan, it, moved)));
     }
 
-    /** It begins on a working day, and never on the day on which what it waits for ends; one that has begun ends at another time only. */
+    /**
+     * Moves a dependant. It starts on a working day, and never on the day its predecessor ends. If it has already started,
+     * only its end moves.
+     */
     private static YearAction follow(YearAction it, int days, LocalDate ended, WorkingDays calendar) {
         if (!it.ahead()) {
             LocalDate last = calendar.plus(it.end(), days);

@@ -1,6 +1,6 @@
 package org.hito.operation.plan;
 
-/** How far an action has come. */
+/** The status of a plan action, derived from its progress. */
 public enum ActionStatus {
     PLANNED,
     UNDER_WAY,

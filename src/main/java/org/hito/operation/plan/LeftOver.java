@@ -10,14 +10,14 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.hito.platform.WorkingDays;
 
-/** What one plan leaves to the next: actions that are not done, in an order and on days that can be kept. */
+/** Carries a plan's unfinished actions over to the next plan, with a feasible order and dates. */
 public final class LeftOver {
 
     private LeftOver() {}
 
     /**
-     * Nobody waits any more for what is done; who waits for an action that is left goes on waiting for that very one. What an indicator
-     * is worth now is asked anew.
+     * The unfinished actions. Dependencies on finished actions are dropped, and those between the remaining ones are kept.
+     * Baselines must be entered again.
      */
     public static List<YearAction> of(List<YearAction> plan) {
         List<Set<Integer>> awaited = WaitOrder.of(plan).awaited();
@@ -36,8 +36,8 @@ public final class LeftOver {
     }
 
     /**
-     * The same within a year, none of them before it. One that should be over by then keeps its length, and one that waits begins when
-     * those before it have ended.
+     * Fits the actions into a year, so that none starts before it. An action that should have ended by then keeps its
+     * length, and a dependant starts after its predecessors.
      */
     public static List<YearAction> within(
             List<YearAction> plan, LocalDate first, LocalDate last, WorkingDays calendar) {

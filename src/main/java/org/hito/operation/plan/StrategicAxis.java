@@ -1,6 +1,6 @@
 package org.hito.operation.plan;
 
-/** What an action serves (Q19). */
+/** The strategic axis to which an action contributes (Q19). */
 public enum StrategicAxis {
     LEADERSHIP_STRATEGY,
     NETWORKS_COOPERATION,

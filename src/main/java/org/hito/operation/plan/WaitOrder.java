@@ -9,9 +9,9 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
- * Who waits for whom in a plan, by places in its list.
+ * The dependencies between a plan's actions, by list index.
  *
- * @param awaited for each action those that end before it begins
+ * @param awaited for each action, the actions that must end before it starts
  */
 public record WaitOrder(List<Set<Integer>> awaited) {
 
@@ -32,7 +32,7 @@ public record WaitOrder(List<Set<Integer>> awaited) {
         return new WaitOrder(awaited);
     }
 
-    /** Those that are awaited stand before those that wait for them; what waits in a circle is left out. */
+    /** The actions in topological order. Those blocked by a cycle are omitted. */
     List<Integer> inTurn() {
         Set<Integer> turn = new LinkedHashSet<>();
         int known;
@@ -47,7 +47,7 @@ public record WaitOrder(List<Set<Integer>> awaited) {
         return List.copyOf(turn);
     }
 
-    /** The first that could never begin, since it waits for what waits for it. */
+    /** The first action that could never start because of a dependency cycle. */
     public Optional<Integer> stuck() {
         List<Integer> turn = inTurn();
         return IntStream.range(0, awaited.size())

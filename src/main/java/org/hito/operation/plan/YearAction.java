@@ -9,17 +9,17 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that an initiative does in a year.
+ * An action in an initiative's annual plan.
  *
- * @param deliverable what can be shown when it is done
- * @param owner whoever answers for it, as people call that person
- * @param waits whether it begins when the action before it in the plan ends
- * @param waitsFor other actions of the plan that end before it begins
+ * @param deliverable what it produces
+ * @param owner the name of the responsible person
+ * @param waits whether it starts when the previous action in the plan ends
+ * @param waitsFor other actions of the plan that must end before it starts
  * @param money in pesos, or null if it costs nothing
- * @param indicator what tells whether it was of use, or null
- * @param baseline value of the indicator before anything is done, as the plan says it, or null
+ * @param indicator the indicator that measures its effect, or null
+ * @param baseline the indicator's value before the action, as the plan states it, or null
  * @param progress in per cent
- * @param note what was said of it last, or null
+ * @param note the latest progress note, or null
  */
 @Schema(name = "Action")
 public record YearAction(
@@ -42,12 +42,12 @@ public record YearAction(
     static final int WHOLE = 100;
     private static final int DAYS = 366;
 
-    /** Papers of earlier days name no others. */
+    /** Older frozen documents have no {@code waitsFor}. */
     public YearAction {
         waitsFor = List.copyOf(Objects.requireNonNullElse(waitsFor, List.of()));
     }
 
-    /** Not begun yet. */
+    /** Creates an action that has not started. */
     public static YearAction planned(
             StrategicAxis axis,
             String name,
@@ -95,7 +95,7 @@ public record YearAction(
                 note);
     }
 
-    /** The same where it follows the action before it in no plan. */
+    /** A copy that depends only on these actions, and not on the previous one in the plan. */
     YearAction waitingOnlyFor(List<UUID> others) {
         return new YearAction(
                 id,
@@ -134,7 +134,7 @@ public record YearAction(
                 note);
     }
 
-    /** @param told null leaves what was said before */
+    /** @param told the new note; null keeps the previous one */
     public YearAction progressed(int percent, @Nullable String told) {
         return new YearAction(
                 id,
@@ -154,7 +154,7 @@ public record YearAction(
                 told == null ? note : told);
     }
 
-    /** What began before its planned day tells the day on which it began. */
+    /** Moves the start to today if the action has started before its planned date. */
     public YearAction begunBy(LocalDate today) {
         return ahead() || !start.isAfter(today) ? this : moved(today, end);
     }
@@ -178,7 +178,7 @@ public record YearAction(
                 note);
     }
 
-    /** Days of that year before it begins, for the picture. */
+    /** The days of that year before it starts, for the Gantt chart. */
     public int from(int year) {
         return start.getYear() < year ? 0 : start.getYear() > year ? DAYS : start.getDayOfYear() - 1;
     }
@@ -193,12 +193,12 @@ public record YearAction(
         return end.getYear() > year ? DAYS : end.getYear() < year ? 0 : end.getDayOfYear();
     }
 
-    /** Whether any of its days lie in that year. */
+    /** Whether any of its days fall in that year. */
     public boolean in(int year) {
         return days(year) > 0;
     }
 
-    /** Whether it should have ended. */
+    /** Whether it is unfinished after its end date. */
     public boolean late(LocalDate today) {
         return !done() && end.isBefore(today);
     }
@@ -207,7 +207,7 @@ public record YearAction(
         return status == ActionStatus.DONE;
     }
 
-    /** Nothing was done for it yet. */
+    /** Whether it has no progress yet. */
     public boolean ahead() {
         return progress == 0;
     }

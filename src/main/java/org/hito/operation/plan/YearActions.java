@@ -12,7 +12,7 @@ import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** The actions of years, in the order of their plan. */
+/** Stores the actions of annual plans, in plan order. */
 @Component
 public class YearActions {
 
@@ -28,7 +28,7 @@ public class YearActions {
         return of(List.of(year)).getOrDefault(year, List.of());
     }
 
-    /** By year; one without a plan is left out. */
+    /** The actions by year. Years without a plan are omitted. */
     public Map<UUID, List<YearAction>> of(Collection<UUID> years) {
         return ReadOnce.read(new Of(Set.copyOf(years)), () -> read(years));
     }
@@ -46,7 +46,7 @@ public class YearActions {
         return found;
     }
 
-    /** The plan as it is from now on. */
+    /** Replaces the year's actions. */
     public void plan(UUID year, List<YearAction> actions) {
         jdbc.sql("DELETE FROM operation_action WHERE year = ?").param(year).update();
         for (int position = 0; position < actions.size(); position++) {
@@ -83,7 +83,7 @@ public class YearActions {
                 .update();
     }
 
-    /** Keeps what is told of an action while it runs: its days, and how far it is. */
+    /** Stores an action's dates, progress and note. */
     public void change(YearAction action) {
         jdbc.sql("UPDATE operation_action SET starts_on = :start, ends_on = :end, progress = :progress,"
                         + " status = :status, note = :note WHERE id = :id")

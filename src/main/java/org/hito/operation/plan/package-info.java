@@ -1,4 +1,4 @@
-/** What an initiative does in a year: actions with owner, dates, money and progress. */
+/** An initiative's annual plan: actions with owner, dates, money and progress. */
 @NamedInterface("plan")
 @NullMarked
 package org.hito.operation.plan;

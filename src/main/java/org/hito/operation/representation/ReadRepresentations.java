@@ -13,7 +13,7 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
-/** The register for whoever sees the initiative: its team, the members of its bodies and the auditor. */
+/** Reads an initiative's representations, for anyone who sees it: its team, the members of its bodies and auditors. */
 @Component
 @Order(3)
 public class ReadRepresentations implements OpenAtEnd, SubjectLoader<Representation> {
@@ -37,13 +37,13 @@ public class ReadRepresentations implements OpenAtEnd, SubjectLoader<Representat
         this.past = past;
     }
 
-    /** Newest first, each as it stands. */
+    /** The latest version of each, newest first. */
     public List<Representation> of(UUID initiative) {
         access.visible(initiative);
         return representations.of(initiative);
     }
 
-    /** Every version of one, the last first. */
+    /** All versions of one representation, newest first. */
     public List<Representation> versions(UUID id) {
         return past.there("operation_representation", id, () -> known(id));
     }

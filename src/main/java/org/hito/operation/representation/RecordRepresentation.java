@@ -106,7 +106,7 @@ public class RecordRepresentation implements FormCommand<Initiative, Representat
         return representations.versions(now.id()).get(0);
     }
 
-    /** A meeting is recorded once it was held. */
+    /** Rejects meetings with a future date. */
     private List<FieldError> ahead(Answers answers) {
         List<Answers> rows = answers.rows("meetings");
         return java.util.stream.IntStream.range(0, rows.size())

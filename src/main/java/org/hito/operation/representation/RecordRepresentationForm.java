@@ -4,7 +4,7 @@ import java.time.LocalDate;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What is recorded of speaking for firms. */
+/** The form for a representation of firms before a government. */
 public record RecordRepresentationForm(
         String topic,
         String forum,

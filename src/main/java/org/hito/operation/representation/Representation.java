@@ -8,11 +8,11 @@ import org.hito.operation.representation.RecordRepresentationForm.Meeting;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A matter for which somebody speaks to a government in the name of firms, as it was recorded at one time.
+ * One version of a representation: an issue that the initiative raises with a government on behalf of firms.
  *
- * @param version from 1 on; the highest one counts
+ * @param version starts at 1; the highest is current
  * @param evidence ids of documents
- * @param person who recorded it so
+ * @param person who recorded this version
  */
 public record Representation(
         UUID id,

@@ -1,6 +1,6 @@
 package org.hito.operation.representation;
 
-/** What became of a position before a government. */
+/** The government's response to a representation. */
 public enum RepresentationOutcome {
     ACCEPTED,
     PARTLY,

@@ -11,7 +11,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The register; what was recorded once stays. */
+/** Stores the versions of representations. They are append-only. */
 @Component
 class Representations {
 
@@ -25,7 +25,7 @@ class Representations {
         this.json = json;
     }
 
-    /** As they stand, newest first. */
+    /** The latest version of each, newest first. */
     List<Representation> of(UUID initiative) {
         return jdbc.sql(
                         """
@@ -51,7 +51,7 @@ class Representations {
         return versions;
     }
 
-    /** Of two who change the same version one is told that it has moved on. */
+    /** If two users change the same version, the second gets a conflict error. */
     void add(Representation it) {
         try {
             jdbc.sql(

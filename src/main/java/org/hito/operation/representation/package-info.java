@@ -1,4 +1,4 @@
-/** What is said to governments in the name of firms (Q23): by whose mandate, in whose interest, and what came of it. */
+/** Advocacy before governments on behalf of firms (Q23): its mandate, the interest it serves, and its outcome. */
 @NullMarked
 package org.hito.operation.representation;
 

@@ -19,18 +19,18 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Addresses at which the owner of an action, who need not have an account, says how it is doing. Each action has one at most; it
- * opens nothing else, is shown once, can be withdrawn and ends with the action.
+ * Secret links at which an action's owner reports progress without an account. Each action has at most one. It opens nothing
+ * else, is shown once, can be withdrawn and expires with the action.
  */
 @Component
 public class ActionLinks {
 
     private static final String GONE = "problem.action-link-gone";
 
-    /** Since when there is one, and when it was last used. */
+    /** When the link was created and last used. */
     public record Link(Instant madeAt, @Nullable Instant usedAt) {}
 
-    /** What a link opens. */
+    /** The action that a link opens. */
     public record Opened(Year year, YearAction action) {}
 
     private record Found(UUID action, UUID year) {}
@@ -89,7 +89,7 @@ public class ActionLinks {
         record(subject, "operation.action-link-withdrawn");
     }
 
-    /** That of an action, for whoever may make it. */
+    /** The link of an action. The caller checks that the user may create one. */
     public Optional<Link> of(UUID action) {
         return jdbc.sql("SELECT made_at, used_at FROM operation_action_link WHERE action = ?")
                 .param(action)
@@ -99,7 +99,7 @@ public class ActionLinks {
                 .optional();
     }
 
-    /** Reads only: programs that look through mails open every address in them. */
+    /** Changes nothing, because mail scanners open every link. */
     public Opened open(String secret) {
         Found found = jdbc.sql(
                         """
@@ -119,7 +119,7 @@ public class ActionLinks {
         return new Opened(year, action);
     }
 
-    /** What the owner says, in the name of the owner. */
+    /** Records the owner's progress report, in the owner's name. */
     @Transactional
     public void tell(String secret, int progress, @Nullable String note) {
         Opened opened = open(secret);

@@ -10,14 +10,17 @@ import org.hito.results.start.NamedIndicator;
 import org.hito.results.start.StartingPoints;
 import org.springframework.stereotype.Component;
 
-/** An action begins with the baseline of its indicator, which is frozen then; one that is under way goes on. */
+/**
+ * Requires a baseline for an action's indicator before the action starts, and freezes it then. Actions already in progress
+ * are not affected.
+ */
 @Component
 public class ActionStart {
 
     /**
-     * A baseline that has to be said before an action begins.
+     * A baseline that must be entered before an action starts.
      *
-     * @param path of the page where that is done
+     * @param path the page on which to enter it
      */
     public record Missing(String indicator, String path) {}
 
@@ -31,7 +34,7 @@ public class ActionStart {
         this.text = text;
     }
 
-    /** Empty for an action that may begin, or has. */
+    /** Empty if the action may start or has started. */
     public Optional<Missing> missing(Year year, YearAction action) {
         return named(year, action).stream()
                 .filter(it -> action.ahead() && points.of(year.initiative(), it).isEmpty())
@@ -39,7 +42,7 @@ public class ActionStart {
                 .findFirst();
     }
 
-    /** Freezes from where it begins, if that is what this progress means. */
+    /** Freezes the baseline if this progress starts the action. */
     void told(Year year, YearAction action, int progress) {
         if (action.ahead() && progress > 0) {
             points.freeze(year.initiative(), action.id(), named(year, action));

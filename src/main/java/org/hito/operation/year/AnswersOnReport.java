@@ -9,7 +9,7 @@ import org.hito.council.item.AnswersInWords;
 import org.hito.council.rule.Vote;
 import org.springframework.stereotype.Component;
 
-/** The report of a year decides how an initiative goes on: whoever rejects it closes the initiative, and should read so first. */
+/** Explains the vote options on an annual report. Rejecting it closes the initiative, which voters should know beforehand. */
 @Component
 class AnswersOnReport implements AnswersInWords {
 

@@ -27,7 +27,7 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Puts a year before its bodies: what they read is frozen with its hash, and they are asked. */
+/** Submits a year's plan or report to the advisory or promoter council, as a frozen and hashed document. */
 @Component
 public class AskAboutYear {
 
@@ -74,7 +74,7 @@ public class AskAboutYear {
         this.waivers = waivers;
     }
 
-    /** Hears the advisers about the plan; the request, or empty where nobody can be asked (Q31). */
+    /** Consults the advisers on the plan (Q31). Returns the consultation's id, or empty if there is nobody to consult. */
     @Transactional(propagation = Propagation.MANDATORY)
     public Optional<UUID> advisers(UUID id) {
         Year year = years.get(id);
@@ -98,7 +98,7 @@ public class AskAboutYear {
         return request;
     }
 
-    /** The item by which the promoter council decides on the plan. */
+    /** Opens the matter in which the promoter council decides on the plan. */
     @Transactional(propagation = Propagation.MANDATORY)
     public UUID planItem(UUID id) {
         Year year = years.get(id);
@@ -106,7 +106,7 @@ public class AskAboutYear {
         return item(year, draft(year, Kind.PLAN, plan), text.plan(plan));
     }
 
-    /** The item by which the promoter council says how the initiative goes on. */
+    /** Opens the matter in which the promoter council decides on the report, and so on the initiative's future. */
     @Transactional(propagation = Propagation.MANDATORY)
     public UUID reportItem(UUID id, String summary) {
         Year year = years.change(id, Year::beforeCouncil);
@@ -139,7 +139,7 @@ public class AskAboutYear {
         return item;
     }
 
-    /** Firms of the cluster benefit from what the initiative does, so a seat of one of them is proposed for recusal. */
+    /** The cluster's firms benefit from the initiative, so their seats are proposed for recusal. */
     private List<String> firms(UUID initiative) {
         return register.of(initiative).stream()
                 .map(RegisteredActor::actor)

@@ -16,8 +16,8 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Begins the next year of an initiative that operates: the current one, or the one after the last that it has closed. One that is
- * brought in late in a year has its plan for that year already, and plans the next.
+ * Begins the next year of an operating initiative: the current year, or the one after its last closed year. An initiative
+ * imported late in a year already has a plan for it, so it begins with the next.
  */
 @Component
 class BeginYear {

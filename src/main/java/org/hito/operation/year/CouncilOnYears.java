@@ -10,7 +10,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** What the council decides about a plan or a report moves the year, in the transaction of the decision. */
+/** Applies the council's decision on a plan or report to the year, in the transaction of the decision. */
 @Component
 class CouncilOnYears {
 

@@ -13,7 +13,7 @@ import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Initiatives that operated before there were years begin with the current one, without anybody's help. */
+/** At startup, begins the current year for initiatives that were operating before Hito had operating years. */
 @Component
 class EarlierInitiatives {
 

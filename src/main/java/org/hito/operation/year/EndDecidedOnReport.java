@@ -4,7 +4,7 @@ import java.util.UUID;
 import org.hito.initiative.EndDecided;
 import org.springframework.stereotype.Component;
 
-/** The council closes an initiative by what it says of the report on a year. */
+/** Reports a pending closure when the council has rejected an initiative's annual report. */
 @Component
 class EndDecidedOnReport implements EndDecided {
 

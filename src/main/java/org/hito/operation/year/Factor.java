@@ -1,6 +1,6 @@
 package org.hito.operation.year;
 
-/** What an initiative needs to last (Q15). */
+/** The factors that sustain an initiative (Q15). */
 public enum Factor {
     TRUST,
     SERVICES,

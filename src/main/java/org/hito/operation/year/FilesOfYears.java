@@ -8,7 +8,7 @@ import org.hito.initiative.Initiatives;
 import org.hito.initiative.document.ReadGrant;
 import org.springframework.stereotype.Component;
 
-/** Councils read the files of the steps in a plan or report that was put before them, unless they are recused. */
+/** Councils may read the files of the steps in a plan or report that was submitted to them, unless they are recused. */
 @Component
 class FilesOfYears implements ReadGrant {
 

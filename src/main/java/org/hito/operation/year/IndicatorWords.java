@@ -16,11 +16,11 @@ import org.hito.results.reading.Reading;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** How the indicators of an initiative are doing, in a sentence each, for whoever evaluates a year and accounts for it. */
+/** Summarises each of an initiative's indicators in a sentence, for the year's evaluation and report. */
 @Component
 public class IndicatorWords {
 
-    /** @param said whether it is on course, and by which values */
+    /** @param said whether it is on track, and the values that show it */
     public record Told(String name, String said, String path) {}
 
     private final ReadIndicators indicators;
@@ -35,7 +35,7 @@ public class IndicatorWords {
         this.amounts = amounts;
     }
 
-    /** Where another baseline holds since that year began, what came of the one before is told first. */
+    /** If the baseline was replaced during that year, the result against the old one comes first. */
     public List<Told> of(Year year) {
         return indicators.of(year.initiative()).stream()
                 .map(it -> told(it, year.first()))

@@ -8,7 +8,7 @@ import org.hito.operation.plan.YearActions;
 import org.hito.results.reading.PlannedIndicators;
 import org.springframework.stereotype.Component;
 
-/** Those that the actions of the year under way name. */
+/** Lists the indicators that the current year's actions name. */
 @Component
 class IndicatorsOfActions implements PlannedIndicators {
 

@@ -2,7 +2,7 @@ package org.hito.operation.year;
 
 import org.hito.document.FileChanged;
 
-/** A paper is no longer what a body was given, so that nobody can read it as that. */
+/** Thrown if a frozen plan or report is missing or no longer matches what a body was given. */
 class PaperChanged extends FileChanged {
 
     private PaperChanged(String code, String name) {

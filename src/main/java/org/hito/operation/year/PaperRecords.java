@@ -25,7 +25,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Declares the yearly plans and reports that bodies and advisers were given. The entry of the request has their hash. */
+/**
+ * Declares the frozen annual plans and reports that were given to councils and advisers. The audit entry of the submission
+ * contains their hash.
+ */
 @Component
 class PaperRecords implements RecordDeclaration {
 
@@ -34,16 +37,16 @@ class PaperRecords implements RecordDeclaration {
     private static final String PAPERS = "papers";
     private static final String PATH = "path";
 
-    /** Of what a paper says, with the one beside it where that is another. */
+    /** The hash of a document's content, followed by the stored hash if that differs. */
     private static final String FINGERPRINT =
             """
             (SELECT concat_ws(' ', it, nullif(p.sha256, it)) FROM encode(sha256(convert_to(p.content, 'UTF8')), 'hex') it)""";
 
-    /** What a paper is called that is none: a report has summaries, a plan has not. */
+    /** A document's kind if it contradicts the content: a report has summaries and a plan has none. */
     private static final String MISNAMED =
             "CASE WHEN (p.kind = 'REPORT') <> (p.content LIKE '%\"summary\":\"%') THEN p.kind END";
 
-    /** Who was asked with a paper, and how the entry of that is called. */
+    /** The body that received a document, with the audit event of that submission. */
     private enum Asked {
         COUNCIL("item", "council.item-submitted", "council_item", "p.item IS NOT NULL OR p.request IS NULL"),
         ADVISERS("request", "council.opinions-asked", "council_opinion_request", "p.request IS NOT NULL");
@@ -53,7 +56,7 @@ class PaperRecords implements RecordDeclaration {
         private final String table;
         private final String which;
 
-        /** @param which papers are looked for: one that nobody was asked with belongs to the council's */
+        /** @param which the SQL condition for its documents; one without any recipient counts as the council's */
         Asked(String id, String event, String table, String which) {
             this.id = id;
             this.event = event;
@@ -110,7 +113,7 @@ class PaperRecords implements RecordDeclaration {
                 .alwaysEntered();
     }
 
-    /** Earlier versions entered the fingerprint by the name of the paper alone. That somebody was asked at all, each version did. */
+    /** Earlier versions logged the hash only under the document's name. All versions logged the submission itself. */
     private Comparison toldBefore(Asked asked) {
         String query = asked == Asked.COUNCIL
                 ? """
@@ -137,7 +140,7 @@ class PaperRecords implements RecordDeclaration {
                 .since(EVIDENCE);
     }
 
-    /** Bodies are asked about other things as well, with papers of others. */
+    /** Keeps only annual plans and reports, because bodies also receive other documents. */
     private @Nullable Object ofYears(@Nullable Object told) {
         return told instanceof List<?> given
                 ? given.stream()
@@ -150,7 +153,7 @@ class PaperRecords implements RecordDeclaration {
                 : told;
     }
 
-    /** Reads the fingerprints of an entry that has them in its leaf only. */
+    /** Reads the hashes of an audit entry that has them only in its leaf. */
     private static final class Before implements Reading {
 
         @Override
@@ -164,7 +167,7 @@ class PaperRecords implements RecordDeclaration {
         }
     }
 
-    /** One that somebody took away is missed where it lay, which the question still says. */
+    /** Reports a deleted document at its former path, which the matter or consultation still stores. */
     private final class Given implements Rows {
 
         private final Rows there;
@@ -203,7 +206,7 @@ class PaperRecords implements RecordDeclaration {
         }
     }
 
-    /** The page of a paper, and those of a year that list them. */
+    /** The page of a document, and the year's pages that list documents. */
     private Optional<Summary> summary(String page) {
         return YearPapers.initiative(page)
                 .map(it -> new Summary(

@@ -19,8 +19,8 @@ import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What a plan begins with: one that was sent back with itself, the first one with what phase IV scheduled, later ones with what is
- * unfinished and an action for each factor that was found weak (Q15).
+ * Drafts an annual plan. A returned plan starts from itself, and the first plan from the schedule of phase IV. Later plans
+ * start with the unfinished actions and one action for each weak factor (Q15).
  */
 @Component
 public class PlanDraft {

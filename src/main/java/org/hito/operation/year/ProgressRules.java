@@ -59,7 +59,7 @@ public class ProgressRules {
                 grounds);
     }
 
-    /** An action begins with the baseline of its indicator. */
+    /** An action cannot start without a baseline for its indicator. */
     private List<FieldError> unfounded(Year year, YearAction action, @Nullable Integer progress) {
         return progress == null || progress == 0
                 ? List.of()

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 
-/** Gathers a year from its plan, from what was told about it in forms and from what was measured, for whoever sees the initiative. */
+/** Assembles the view of a year from its plan, submitted forms and measurements, for anyone who sees the initiative. */
 @Component
 public class ReadYear {
 
@@ -72,7 +72,7 @@ public class ReadYear {
                 ownSteps(year, told));
     }
 
-    /** The year as it is put before a council. */
+    /** The year as it is submitted to a council. */
     YearView toSubmit(Year year) {
         return of(year).withSteps(answers.about(year.id().toString()));
     }
@@ -84,12 +84,12 @@ public class ReadYear {
                 : List.of();
     }
 
-    /** How each factor was rated in a year, in their order; none where nobody did. */
+    /** The year's rating of each factor, in order. Empty if they were not rated. */
     public List<YearView.Rated> factors(Year year) {
         return factors(newest(entries.about(year.id().toString()), "review-factors"));
     }
 
-    /** The open matters name debts of firms and unsubmitted projects, so only the team and auditors get them. */
+    /** The open items name debts of firms and unsubmitted projects, so only the team and auditors get them. */
     private YearView.@Nullable End end(Year year, List<FormEntry> told) {
         return told.stream()
                 .filter(it -> it.form().equals("close-in-order"))
@@ -108,7 +108,7 @@ public class ReadYear {
                 .orElse(null);
     }
 
-    /** As it stood when the year closed. */
+    /** The evaluation design as of the year's closure. */
     private YearView.@Nullable Designed designed(Year year) {
         return designs.at(year.initiative(), year.closedAt() == null ? clock.instant() : year.closedAt())
                 .map(it -> new YearView.Designed(it.own(), it.cluster()))
@@ -133,7 +133,7 @@ public class ReadYear {
         return quarters;
     }
 
-    /** The form has a row for each, in their order. */
+    /** The form has one row per factor, in order. */
     private static List<YearView.Rated> factors(@Nullable JsonNode review) {
         List<YearView.Rated> rated = new ArrayList<>();
         if (review != null) {

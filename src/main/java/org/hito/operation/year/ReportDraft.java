@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.UUID;
 import org.springframework.stereotype.Component;
 
-/** A first wording of what is told to the council at the end of a year, from what was entered during it. */
+/** Drafts the summary of the annual report from what was entered during the year. */
 @Component
 public class ReportDraft {
 

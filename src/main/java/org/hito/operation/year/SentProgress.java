@@ -7,14 +7,14 @@ import org.hito.command.ExtraKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How an action is doing, as it is sent.
+ * A progress report on an action.
  *
  * @param progress in per cent
- * @param note what happened, in a line; left out, what was said before stays
- * @param end another last day; left out, it stays
- * @param following whether what waits for the action moves by the same working days; not if it is left out
- * @param grounds why the end moves; if it is left out, the move succeeds with a warning
- * @param others keys that have no place in it
+ * @param note one line on what happened; if omitted, the previous note stays
+ * @param end a new last day; if omitted, it stays
+ * @param following whether dependent actions move by the same working days; false if omitted
+ * @param grounds why the end moves; if it is omitted, the move succeeds with a warning
+ * @param others unknown keys
  */
 public record SentProgress(
         @Nullable Integer progress,

@@ -38,9 +38,9 @@ public class TellAction
                 InlineEdit<PlannedAction> {
 
     /**
-     * @param note null leaves what was said before
-     * @param end another last day, or null
-     * @param following whether what waits for the action moves as well
+     * @param note null keeps the previous note
+     * @param end a new last day, or null
+     * @param following whether dependent actions move as well
      * @param grounds why the end moves, or null
      */
     public record Told(
@@ -94,7 +94,7 @@ public class TellAction
         return access.permission(subject.year());
     }
 
-    /** What the same report would move. Changes nothing. */
+    /** Returns the moves that this report would cause. Changes nothing. */
     public List<ActionMove> preview(PlannedAction subject, SentProgress input) {
         permission(subject).require();
         Told told = rules.read(subject.year(), subject.action(), input);
@@ -152,7 +152,7 @@ public class TellAction
         return read.of(subject.year());
     }
 
-    /** What the owner of an action says without an account. */
+    /** Records a report from an action's owner, who has no account. */
     @Transactional(propagation = Propagation.MANDATORY)
     void byOwner(Year seen, YearAction action, int progress, @Nullable String note) {
         keep(years.change(seen.id(), Year::underWay), action.id(), progress, note, "operation.action-told-by-owner");

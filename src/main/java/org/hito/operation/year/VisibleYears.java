@@ -18,8 +18,8 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Years for whoever sees the initiative, its council and advisers included: a plan is before them from the moment it exists. A
- * member with a conflict of interest does not read what the conflict is about.
+ * Loads years for anyone who sees the initiative. Its council and advisers can read a plan as soon as it exists. A member
+ * with a conflict of interest cannot read the content that it concerns.
  */
 @Component
 public class VisibleYears {
@@ -80,7 +80,7 @@ public class VisibleYears {
         return papers.of(year.id());
     }
 
-    /** A paper as its body got it. */
+    /** A frozen document as its body received it. */
     public Frozen paper(UUID initiative, int year, int number) {
         return past.one(it -> it.paper().at(), () -> known(initiative, year, number));
     }
@@ -105,7 +105,7 @@ public class VisibleYears {
         }
     }
 
-    /** One that a body was given, and that somebody took away behind the back of Hito, is told apart from one that there never was. */
+    /** Distinguishes a submitted document that was deleted outside Hito from one that never existed. */
     private ProblemException missing(Year year, int number) {
         String path = "/initiatives/%s/years/%d/papers/%d".formatted(year.initiative(), year.number(), number);
         return records.in(Set.of(AuditStream.initiative(year.initiative())), Set.of(PaperRecords.PAPER)).stream()
@@ -118,7 +118,7 @@ public class VisibleYears {
                 .orElseGet(() -> new NotFound("problem.year-not-found"));
     }
 
-    /** What a paper is called, in the reader's language. */
+    /** The document's title, in the reader's language. */
     public String title(Frozen paper) {
         return text.paper(paper.paper().kind(), paper.year().year());
     }

@@ -11,8 +11,8 @@ import org.hito.operation.plan.YearActions;
 import org.springframework.stereotype.Component;
 
 /**
- * Actions that began before what they wait for had ended. People tell what is: it is taken, and stays on record with what was not
- * awaited.
+ * Handles actions that started before their predecessors ended. Such a report is accepted, and is logged with the unfinished
+ * predecessors.
  */
 @Component
 public class WaitingActions {
@@ -25,12 +25,12 @@ public class WaitingActions {
         this.trail = trail;
     }
 
-    /** What an action waits for that is not done yet. */
+    /** The action's unfinished predecessors. */
     public List<YearAction> awaited(Year year, UUID action) {
         return awaited(actions.of(year.id()), action);
     }
 
-    /** What is not done though an action has begun that waits for it. */
+    /** The unfinished predecessors of an action that is in progress. */
     public static List<YearAction> notAwaited(List<YearAction> plan, YearAction action) {
         return action.ahead() || action.done() ? List.of() : awaited(plan, action.id());
     }
@@ -45,7 +45,7 @@ public class WaitingActions {
                 : List.of();
     }
 
-    /** @param begun all that began by one word of somebody: what ended by the same word was awaited */
+    /** @param begun all actions that one report started; a predecessor that the same report finished counts as done */
     void begun(Year year, Collection<UUID> begun) {
         if (begun.isEmpty()) {
             return;

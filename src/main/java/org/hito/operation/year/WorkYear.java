@@ -17,11 +17,11 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** What the team does in a year: it plans, reports each quarter, and closes the year when the council has spoken. */
+/** The team's commands on a year: plan it, report each period, and close it after the council's decision. */
 @Component
 public class WorkYear {
 
-    /** @param note null leaves what was said before */
+    /** @param note null keeps the previous note */
     public record Progress(int percent, @Nullable String note) {}
 
     private final Years years;
@@ -55,7 +55,7 @@ public class WorkYear {
         this.events = events;
     }
 
-    /** What goes on from the year before keeps its progress, by its name. */
+    /** An action carried over from the previous year keeps its progress. Actions are matched by name. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void plan(UUID id, String goal, List<YearAction> planned) {
         Year year = years.change(id, it -> it.planned(goal));
@@ -111,7 +111,7 @@ public class WorkYear {
         return year.period(year.reported() - 1).countdown();
     }
 
-    /** The council lets the initiative go on: the next year begins. */
+    /** Closes the year and begins the next, after the council lets the initiative continue. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void close(UUID id) {
         Year year = years.change(id, it -> it.closed(clock.instant()));
@@ -119,7 +119,7 @@ public class WorkYear {
         beginYear.execute(year.initiative());
     }
 
-    /** The council closes the initiative: no other year follows. */
+    /** Closes the last year, after the council decides to close the initiative. */
     @Transactional(propagation = Propagation.MANDATORY)
     public Year end(UUID id) {
         Year year = years.change(id, it -> it.closed(clock.instant()));

@@ -9,17 +9,17 @@ import org.hito.platform.StateMoved;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A calendar year in which an initiative operates. It guards its own way: a plan is approved before anybody reports on it, and
- * the year closes when its council has decided on its report.
+ * A calendar year in which an initiative operates. It enforces its life cycle: the plan is approved before progress is
+ * reported, and the year closes when the council has decided on its report.
  *
- * @param number as in 2027
- * @param firstQuarter the first one that is reported on; those before it were over when the year began
+ * @param number such as 2027
+ * @param firstQuarter the first quarter to report on; earlier ones were over when the year began
  * @param periods the number of reporting periods in the full year
  * @param reported the number of progress reports submitted
- * @param rests whether its process waits with the initiative
- * @param goal what it is to achieve, or null while nobody has said
- * @param outcome what the council decided last: on the plan, then on the report
- * @param remarks of the council with that, or null
+ * @param rests whether its process is paused because the initiative is on hold
+ * @param goal what it should achieve, or null if not entered yet
+ * @param outcome the council's latest decision: on the plan, then on the report
+ * @param remarks the council's remarks on that decision, or null
  */
 public record Year(
         UUID id,
@@ -39,7 +39,7 @@ public record Year(
 
     private static final int MONTHS = 3;
 
-    /** @param today whose quarter is the first one, unless the year is still to come */
+    /** @param today its quarter is the first to report on, unless the year is in the future */
     static Year begun(UUID initiative, int number, LocalDate today, Instant at) {
         int quarter = today.getYear() < number ? 1 : (today.getMonthValue() - 1) / MONTHS + 1;
         return new Year(
@@ -64,7 +64,7 @@ public record Year(
         return with(status, reported, rests, whatFor, outcome, remarks, approvedAt, closedAt);
     }
 
-    /** The council has decided on the plan or on the report, whichever is before it. */
+    /** Records the council's decision on the plan or the report, whichever was submitted. */
     Year decided(Outcome decision, @Nullable String said, Instant at) {
         if (status == YearStatus.PLANNING) {
             boolean approved = decision == Outcome.APPROVED || decision == Outcome.APPROVED_WITH_CONDITIONS;
@@ -76,7 +76,7 @@ public record Year(
         return with(status, reported, rests, goal, decision, said, approvedAt, closedAt);
     }
 
-    /** Its plan is being carried out. */
+    /** Throws unless the plan is approved and being carried out. */
     Year underWay() {
         mustBe(YearStatus.APPROVED);
         return this;
@@ -101,12 +101,12 @@ public record Year(
         return with(YearStatus.CLOSED, reported, false, goal, outcome, remarks, approvedAt, at);
     }
 
-    /** It ended unplanned because the initiative did not operate yet; now it does. */
+    /** Reopens a year that was closed without a plan because the initiative was not operating yet. */
     Year begunAgain() {
         return with(YearStatus.PLANNING, reported, false, goal, outcome, remarks, null, null);
     }
 
-    /** Nobody ever approved what was to be done in it. */
+    /** Whether it was closed without an approved plan. */
     boolean endedUnplanned() {
         return status == YearStatus.CLOSED && approvedAt == null;
     }
@@ -115,7 +115,7 @@ public record Year(
         return with(status, reported, now, goal, outcome, remarks, approvedAt, closedAt);
     }
 
-    /** Whether its plan was approved before Hito had the year. */
+    /** Whether its plan was approved before the year was imported into Hito. */
     public boolean approvedElsewhere() {
         return approvedAt != null && approvedAt.isBefore(begunAt);
     }
@@ -124,12 +124,12 @@ public record Year(
         return status != YearStatus.CLOSED;
     }
 
-    /** The last decision was on the report, and not on the plan. */
+    /** Whether the last decision was on the report rather than the plan. */
     public boolean reportDecided() {
         return status == YearStatus.CLOSED || closing();
     }
 
-    /** The council has decided that the initiative ends with this year. */
+    /** Whether the council has decided that the initiative ends with this year. */
     public boolean closing() {
         return status == YearStatus.REPORTED && outcome == Outcome.REJECTED;
     }

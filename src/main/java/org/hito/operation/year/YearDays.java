@@ -7,7 +7,7 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.WorkingDays;
 import org.springframework.stereotype.Component;
 
-/** Until when the work of a year should be done, in working days. Our own measure: the method names none. */
+/** Calculates the due dates of a year's tasks, in working days. The periods are Hito's own choice; the method gives none. */
 @Component
 public class YearDays {
 
@@ -25,7 +25,7 @@ public class YearDays {
         this.clock = clock;
     }
 
-    /** Of the task that its state opens next. */
+    /** The due date of the next task for the year's status. */
     public Instant due(Year year) {
         return switch (year.status()) {
             case PLANNING, REPORTED, CLOSED -> days.endOfWorkingDay(TO_PLAN, clock.instant());

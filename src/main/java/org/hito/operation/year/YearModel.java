@@ -1,6 +1,6 @@
 package org.hito.operation.year;
 
-/** The model that leads a year; its business key is the id of the year. */
+/** Constants of the process model that runs a year. Its business key is the year's id. */
 public final class YearModel {
 
     public static final String ID = "operating-year";

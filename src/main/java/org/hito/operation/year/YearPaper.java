@@ -6,11 +6,11 @@ import org.hito.platform.Sha256;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a body got of a year, as it got it.
+ * A frozen annual plan or report, as a body received it.
  *
  * @param number within the year, from 1
- * @param item of the council that was asked, or null
- * @param request to the advisers who were asked, or null
+ * @param item the council's matter, or null
+ * @param request the advisers' consultation, or null
  * @param content a {@link YearView} as canonical JSON
  */
 public record YearPaper(

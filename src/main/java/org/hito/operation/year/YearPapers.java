@@ -16,16 +16,16 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Papers of years; the table refuses any change. */
+/** Stores frozen annual plans and reports. The table rejects any change. */
 @Component
 class YearPapers implements FrozenPapers, ReadablePapers {
 
     private static final Rows<YearPaper> ROW = Rows.of(YearPaper.class);
 
-    /** Address of the page of a paper, in a query that has it as p and its year as y. */
+    /** The SQL for a document's page path, in a query with the document as p and its year as y. */
     static final String PATH = "'/initiatives/' || y.initiative || '/years/' || y.year || '/papers/' || p.number";
 
-    /** The same wherever it stands in a text. */
+    /** A pattern that matches that path within a text. */
     static final String ADDRESS = "/initiatives/[0-9a-f-]{36}/years/[0-9]+/papers/[0-9]+";
 
     private static final Pattern LIES =
@@ -40,7 +40,7 @@ class YearPapers implements FrozenPapers, ReadablePapers {
         this.json = json;
     }
 
-    /** The initiative whose years a page tells of. */
+    /** The initiative to which a year's page belongs. */
     static Optional<UUID> initiative(String page) {
         Matcher years = YEARS.matcher(page);
         return years.matches() ? Ids.find(years.group(1)) : Optional.empty();
@@ -95,7 +95,7 @@ class YearPapers implements FrozenPapers, ReadablePapers {
                 .list();
     }
 
-    /** Empty for items that ask about something else. */
+    /** Empty for a matter about something else. */
     Optional<YearPaper> ofItem(UUID item) {
         return jdbc.sql("SELECT * FROM operation_paper WHERE item = ?")
                 .param(item)
@@ -103,7 +103,7 @@ class YearPapers implements FrozenPapers, ReadablePapers {
                 .optional();
     }
 
-    /** The papers of an initiative that contain this file. */
+    /** The documents of an initiative that contain this file. */
     List<YearPaper> naming(UUID initiative, UUID document) {
         return jdbc.sql(
                         """

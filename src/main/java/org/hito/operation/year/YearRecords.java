@@ -46,7 +46,7 @@ public class YearRecords implements RecordDeclaration {
     private static final String HELD = "initiative.held";
     private static final String REPORTED = "quartersReported";
 
-    /** How a year stands, as {@link YearTrail#standing} tells it. */
+    /** The fields of a year's state, as {@link YearTrail#standing} logs them. */
     private static final List<String> STANDING =
             List.of("goal", "lastOutcome", "councilRemarks", "approvedAt", "closedAt");
 
@@ -186,7 +186,7 @@ public class YearRecords implements RecordDeclaration {
                         years(
                                 "SELECT initiative, year, nullif(periods, 4) AS \"reportingPeriods\" FROM operation_year"),
                         (event, value) -> "4".equals(String.valueOf(value)) ? null : value),
-                // while a year is planned its goal is what the form says
+                // During planning, the goal comes from the form.
                 new Comparison(
                                 "operation-year",
                                 Set.of(
@@ -206,7 +206,7 @@ public class YearRecords implements RecordDeclaration {
                                         """),
                                 Reading::unlessErased)
                         .since(STANDING.toArray(String[]::new)),
-                // it stands as those moments say, which no entry has to repeat
+                // The status follows from these timestamps, so no entry repeats it.
                 new Comparison(
                         "operation-year",
                         Set.of(BEGUN, IMPORTED),
@@ -220,7 +220,7 @@ public class YearRecords implements RecordDeclaration {
                                   THEN status END AS status FROM operation_year
                                 """),
                         (event, value) -> null),
-                // while it goes on, its reports are entries of their own
+                // While the year is open, each report has its own entry.
                 new Comparison(
                                 "operation-year",
                                 Set.of("operation.year-closed", "operation.year-ended", IMPORTED),
@@ -232,7 +232,7 @@ public class YearRecords implements RecordDeclaration {
                                         SELECT initiative, year, reported AS "quartersReported" FROM operation_year WHERE status = 'CLOSED'
                                         """))
                         .since(REPORTED),
-                // the year that is not closed rests with its initiative
+                // The open year is paused while its initiative is on hold.
                 new Comparison(
                         "operation-year",
                         Set.of(HELD, "initiative.resumed"),

@@ -1,11 +1,11 @@
 package org.hito.operation.year;
 
-/** How far a year has come. */
+/** The status of an operating year. */
 public enum YearStatus {
     /** Until the promoter council has approved its plan. */
     PLANNING,
     APPROVED,
-    /** Its report is before the council. */
+    /** Its report is submitted to the council. */
     REPORTED,
     CLOSED
 }

@@ -10,7 +10,10 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** What a body reads first about a year: about ten lines, frozen in the language of whoever asks. */
+/**
+ * Writes the summary of about ten lines that a body reads first about a plan or report. It is frozen in the submitter's
+ * language.
+ */
 @Component
 class YearText implements ComposedTitles {
 
@@ -77,7 +80,7 @@ class YearText implements ComposedTitles {
         return String.join("\n", lines);
     }
 
-    /** What each answer of the council leads to stands at the end: its four outcomes have a meaning of their own here. */
+    /** Ends with the consequence of each of the council's four outcomes, because they have special meanings for a report. */
     String report(YearView year) {
         return String.join(
                 "\n",

@@ -4,7 +4,7 @@ import java.util.Objects;
 import org.hito.audit.AuditStream;
 import org.hito.audit.TrailEntry;
 
-/** Entries about a year stand in the stream of its initiative and name it. */
+/** Builds the audit entries of a year. They go into its initiative's stream and name the year. */
 final class YearTrail {
 
     private YearTrail() {}
@@ -14,7 +14,7 @@ final class YearTrail {
                 .with("year", String.valueOf(year.number()));
     }
 
-    /** One that moves the year: it says how it stands from then on. */
+    /** An entry for a change of the year, with its new state. */
     static TrailEntry standing(Year year, String event) {
         return of(year, event)
                 .with("goal", year.goal())

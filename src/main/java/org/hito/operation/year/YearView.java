@@ -10,12 +10,12 @@ import org.hito.workflow.task.DoneStep;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A year as it is read, and as bodies get it: what was planned, what was reported, and what became of it.
+ * A year as pages show it and bodies receive it: its plan, reports and results.
  *
  * @param evaluation null until there is one
- * @param summary what the director tells the council with the report, or null
- * @param design what is evaluated of the initiative and of its cluster, or null where nobody said it
- * @param compared firms that took part beside the others, by indicator; null before the evaluation
+ * @param summary the director's summary in the annual report, or null
+ * @param design the evaluation design for the initiative and its cluster, or null if there is none
+ * @param compared participating firms compared with others, by indicator; null before the evaluation
  * @param end how the initiative ended with this year, or null
  * @param steps present only if the chamber has added steps to the year
  */
@@ -56,12 +56,12 @@ public record YearView(
     /** @param achieved YES, PARTLY or NO */
     public record Evaluation(String achieved, String results, String lessons) {}
 
-    /** The two are evaluated apart. */
+    /** The initiative and its cluster are evaluated separately. */
     public record Designed(DesignedPart initiative, DesignedPart cluster) {}
 
     /**
-     * @param said in a sentence
-     * @param trust how far that goes
+     * @param said the result in a sentence
+     * @param trust how reliable it is
      */
     public record Compared(String indicator, String said, String trust) {}
 
@@ -69,21 +69,21 @@ public record YearView(
     public record End(LocalDate on, String farewell, List<SettledMatter> matters) {}
 
     /**
-     * Something that was open at the end.
+     * An item that was open at the closure.
      *
      * @param fate HANDED_OVER, RETURNED_TO_GIVER or ENDED
-     * @param keeper who answers for it since
+     * @param keeper who is responsible for it now
      */
     public record SettledMatter(String matter, String fate, String keeper) {}
 
-    /** What an action waits for: those that it names, and the one before it where it follows that one. */
+    /** An action's predecessors: those that it names, and the previous action if it follows that one. */
     public List<YearAction> awaited(YearAction action) {
         return WaitOrder.of(actions).awaited().get(actions.indexOf(action)).stream()
                 .map(actions::get)
                 .toList();
     }
 
-    /** What an action waits for that is not done, though it has begun itself. */
+    /** The unfinished predecessors of an action that is in progress. */
     public List<YearAction> notAwaited(YearAction action) {
         return WaitingActions.notAwaited(actions, action);
     }

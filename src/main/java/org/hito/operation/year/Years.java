@@ -17,7 +17,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** The register of years, for use cases. */
+/** Loads and stores operating years. */
 @Component
 public class Years {
 
@@ -57,14 +57,14 @@ public class Years {
 
     private record Of(UUID initiative) {}
 
-    /** The last one of the same initiative before it. */
+    /** The initiative's previous year. */
     public Optional<Year> before(Year year) {
         return of(year.initiative()).stream()
                 .filter(it -> it.number() < year.number())
                 .findFirst();
     }
 
-    /** What the council said last with a decision: on this year, or on the one before while nothing is planned yet. */
+    /** The remarks of the council's latest decision: on this year, or on the previous one if this year has none yet. */
     public Optional<String> lastRemarks(Year year) {
         return Optional.ofNullable(
                 year.outcome() == null ? before(year).map(Year::remarks).orElse(null) : year.remarks());
@@ -81,14 +81,14 @@ public class Years {
 
     private record OpenOf(UUID initiative) {}
 
-    /** Initiatives that have one, whatever became of it. */
+    /** The initiatives that have any year, in any status. */
     Set<UUID> initiatives() {
         return jdbc.sql("SELECT DISTINCT initiative FROM operation_year")
                 .query(UUID.class)
                 .set();
     }
 
-    /** False where the initiative has this year already, or another that is open: of two who begin it one does. */
+    /** Returns false if the initiative already has this year or another open one. Of two concurrent calls, only one succeeds. */
     boolean add(Year year) {
         return jdbc.sql(
                                 """

@@ -16,7 +16,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** What the fate of an initiative does to its year: it begins, rests, goes on and ends with it. */
+/** Begins, pauses, resumes and ends an initiative's year when the initiative's status changes. */
 @Component
 class YearsOfInitiative {
 
@@ -46,7 +46,7 @@ class YearsOfInitiative {
         rest(event.initiative());
     }
 
-    /** Votes and opinions below the year are suspended; its own tasks rest in the inbox with all others of the initiative. */
+    /** Suspends the year's votes and consultations. Its own tasks pause in the task list with the initiative's other tasks. */
     @Transactional(propagation = Propagation.MANDATORY)
     void rest(UUID initiative) {
         years.open(initiative).ifPresent(open -> {
@@ -74,7 +74,7 @@ class YearsOfInitiative {
         end(event.initiative());
     }
 
-    /** It does not operate yet. */
+    /** Ends the year, because the corrected initiative is not operating yet. */
     @EventListener
     @Transactional(propagation = Propagation.MANDATORY)
     public void on(InitiativePlacedAnew event) {

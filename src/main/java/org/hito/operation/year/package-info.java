@@ -1,4 +1,4 @@
-/** Years of operation: begun, planned, approved, reported on and closed, and what bodies got to read of them. */
+/** Operating years: their plans, approval, reports and closure, and the frozen documents that bodies received. */
 @NamedInterface("year")
 @NullMarked
 package org.hito.operation.year;

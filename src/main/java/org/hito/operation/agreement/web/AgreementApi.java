@@ -9,7 +9,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The agreement of members, for programs. */
+/** The REST endpoint for an initiative's members' agreement. */
 @RestController
 @RequestMapping("/api/initiatives/{id}/agreement")
 class AgreementApi {

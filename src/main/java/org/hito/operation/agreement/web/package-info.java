@@ -1,4 +1,4 @@
-/** The agreement of members, for people and programs. */
+/** The pages and REST endpoint for the members' agreement. */
 @NullMarked
 package org.hito.operation.agreement.web;
 

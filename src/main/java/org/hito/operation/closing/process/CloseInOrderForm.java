@@ -5,10 +5,10 @@ import org.hito.initiative.Settled;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What becomes of each thing that is still open, and what the initiative leaves behind.
+ * The outcome of each open item, and what the initiative leaves behind.
  *
- * @param money that is here and not spent; null in forms from before it was asked for by itself
- * @param sure that it ends for good; null in forms from before that was asked
+ * @param money the unspent money; null in older forms, which did not list it separately
+ * @param sure confirms that the closure is final; null in older forms
  */
 public record CloseInOrderForm(@Nullable List<Row> money, List<Row> matters, String farewell, @Nullable Boolean sure) {
 

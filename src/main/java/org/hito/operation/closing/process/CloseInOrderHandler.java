@@ -19,7 +19,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Hands out what is still open, and ends the initiative. */
+/** Prefills the closure form with the open items, and closes the initiative on submission. */
 @Component
 @Irreversible("confirm.close-initiative")
 class CloseInOrderHandler implements FormHandler<CloseInOrderForm> {
@@ -57,7 +57,7 @@ class CloseInOrderHandler implements FormHandler<CloseInOrderForm> {
         return Map.of();
     }
 
-    /** A line may have come or gone since the form was read, so that its words say which one a row is about. */
+    /** Matches rows to open items by their text, because items may have changed since the form was loaded. */
     private static void decide(List<Open> open, boolean money, List<Row> rows, List<Decided> decided) {
         List<Row> left = new ArrayList<>(rows);
         for (Open it : open) {

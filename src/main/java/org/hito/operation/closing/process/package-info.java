@@ -1,4 +1,4 @@
-/** The form that ends an initiative; it holds no rule. */
+/** The task form that closes an initiative. It contains no business rules. */
 @NullMarked
 package org.hito.operation.closing.process;
 

@@ -13,7 +13,10 @@ import org.hito.workflow.task.TaskScopes;
 import org.hito.workflow.task.TaskSubjects;
 import org.springframework.stereotype.Component;
 
-/** Tasks about a near end are for the director of the initiative, name what ends and are due on its last day. */
+/**
+ * Assigns the task about an expiring backing to the initiative's director, names the backing and makes the task due on its
+ * last day.
+ */
 @Component
 class ComingEndTasks implements TaskScopes, TaskSubjects {
 

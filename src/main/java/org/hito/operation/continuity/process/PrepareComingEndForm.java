@@ -1,4 +1,4 @@
 package org.hito.operation.continuity.process;
 
-/** What is done so that an initiative goes on without something that backs it. */
+/** How an initiative will continue after a backing ends. */
 record PrepareComingEndForm(String prepared) {}

@@ -7,7 +7,7 @@ import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 
-/** Keeps what the director prepares for the end of something. */
+/** Stores the director's preparation for the end of a backing. */
 @Component
 class PrepareComingEndHandler implements FormHandler<PrepareComingEndForm> {
 

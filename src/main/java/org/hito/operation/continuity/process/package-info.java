@@ -1,4 +1,4 @@
-/** The form handler and the scope of the tasks of {@code coming-end}. They translate and hold no rule. */
+/** The form handler and task scope of {@code coming-end}. They contain no business rules. */
 @NullMarked
 package org.hito.operation.continuity.process;
 

@@ -9,7 +9,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** What backs an initiative until when, for programs. */
+/** The REST endpoint for an initiative's backings and their end dates. */
 @RestController
 @RequestMapping("/api/initiatives/{id}/continuity")
 class ContinuityApi {
@@ -20,7 +20,7 @@ class ContinuityApi {
         this.ends = ends;
     }
 
-    /** @param items what ends first before the others */
+    /** @param items earliest end first */
     record ContinuityJson(List<PrepareEnds.Line> items) {}
 
     @GetMapping

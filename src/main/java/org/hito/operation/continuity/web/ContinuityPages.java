@@ -29,7 +29,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** What backs an initiative, until when, and what is prepared for the day after. */
+/** The page of an initiative's backings, their end dates and the preparations for them. */
 @Controller
 @RequestMapping("/initiatives/{id}/continuity")
 class ContinuityPages {

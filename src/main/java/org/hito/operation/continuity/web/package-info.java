@@ -1,4 +1,4 @@
-/** What backs an initiative, as a page and for programs. */
+/** The page and REST endpoint for an initiative's backings. */
 @NullMarked
 package org.hito.operation.continuity.web;
 

@@ -4,7 +4,7 @@ import java.time.LocalDate;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A term of whoever directs. */
+/** The form for a director's term of office. */
 public record AppointDirectorForm(
         @Nullable String director,
         List<String> profile,

@@ -12,7 +12,7 @@ import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Hands out the next term of whoever directs; the delegate after it records the appointment. */
+/** Prefills the director's next term. The following delegate records the appointment. */
 @Component
 class AppointDirectorHandler implements FormHandler<AppointDirectorForm> {
 

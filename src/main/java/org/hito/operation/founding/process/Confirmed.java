@@ -4,7 +4,7 @@ import org.hito.workflow.task.FormEntries;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What was confirmed in the task before a delegate, which is kept by the time the delegate runs. */
+/** Loads the form that was submitted in the task before a delegate. It is already stored when the delegate runs. */
 @Component
 class Confirmed {
 

@@ -10,7 +10,7 @@ import org.hito.operation.founding.FoundDesigned;
 import org.hito.operation.founding.FoundDesigned.Named;
 import org.springframework.stereotype.Component;
 
-/** Makes the advisory council of those who were named. */
+/** Creates the advisory council with the named advisers. */
 @Component
 class FoundCouncilDelegate implements JavaDelegate {
 

@@ -14,7 +14,7 @@ import org.hito.workflow.task.TaskScope;
 import org.hito.workflow.task.TaskScopes;
 import org.springframework.stereotype.Component;
 
-/** What was designed is founded by the team of its initiative. */
+/** Assigns founding tasks to the initiative's team. */
 @Component
 class FoundingTasks implements TaskScopes {
 

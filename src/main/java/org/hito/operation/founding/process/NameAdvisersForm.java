@@ -4,9 +4,9 @@ import java.util.List;
 import org.hito.council.body.FirmPost;
 import org.jspecify.annotations.Nullable;
 
-/** Who takes the places of the advisory council that are left. */
+/** The holders for the unfilled seats of the advisory council. */
 public record NameAdvisersForm(List<Row> seats) {
 
-    /** @param firm and holder are ids, or {@link NameAdvisersHandler#LATER} */
+    /** @param firm an id, or {@link NameAdvisersHandler#LATER}; {@code holder} likewise */
     record Row(@Nullable String designed, String firm, String holder, FirmPost post) {}
 }

@@ -21,7 +21,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Hands out the places that nobody holds, filled in from the design; what is not known yet may stay for later. */
+/** Prefills the unfilled advisory seats from the design. Unknown firms and holders may be left for later. */
 @Component
 class NameAdvisersHandler implements FormHandler<NameAdvisersForm> {
 
@@ -37,7 +37,7 @@ class NameAdvisersHandler implements FormHandler<NameAdvisersForm> {
         this.json = json;
     }
 
-    /** What has happened since it was filled in last counts more than what was entered then. */
+    /** The current data take precedence over the last submission. */
     @Override
     public boolean beginsWithLastEntry() {
         return false;

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Working groups to form; none where what was designed is no longer wanted. */
+/** The working groups to form. Empty if the designed ones are no longer wanted. */
 public record ProposeGroupsForm(@Nullable List<Row> groups) {
 
     record Row(String theme, String purpose, List<UUID> members) {}

@@ -12,7 +12,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Hands out the groups that were designed; the delegate after it forms those that are left. */
+/** Prefills the designed working groups. The following delegate forms those that the user kept. */
 @Component
 class ProposeGroupsHandler implements FormHandler<ProposeGroupsForm> {
 

@@ -6,7 +6,7 @@ import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.hito.operation.founding.FoundDesigned;
 import org.springframework.stereotype.Component;
 
-/** Records the term of whoever directs. */
+/** Records the director's appointment. */
 @Component
 class RecordAppointmentDelegate implements JavaDelegate {
 

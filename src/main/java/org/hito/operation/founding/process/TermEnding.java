@@ -8,7 +8,7 @@ import org.hito.operation.founding.Foundings;
 import org.hito.workflow.engine.ModelBean;
 import org.springframework.stereotype.Component;
 
-/** The day on which the end of a director's term becomes a task. */
+/** Gives the process model the date on which the task to renew a director's term opens. */
 @Component("termEnding")
 public class TermEnding implements ModelBean {
 

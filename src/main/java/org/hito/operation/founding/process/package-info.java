@@ -1,4 +1,4 @@
-/** Forms, delegates and tasks of the model {@code founding}. They translate and hold no rule. */
+/** The forms, delegates and task scope of the model {@code founding}. They contain no business rules. */
 @NullMarked
 package org.hito.operation.founding.process;
 

@@ -9,7 +9,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** What an initiative has of its design, for programs. */
+/** The REST endpoint for an initiative's founding progress. */
 @RestController
 @RequestMapping("/api/initiatives/{id}/founding")
 class FoundingApi {

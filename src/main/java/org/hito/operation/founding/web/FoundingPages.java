@@ -11,7 +11,7 @@ import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 
-/** What an initiative has of its design, and the way to the rest. */
+/** The page of an initiative's founding progress, with links to the remaining tasks. */
 @Controller
 class FoundingPages {
 

@@ -1,4 +1,4 @@
-/** What is founded of the design of an initiative, for people and programs. */
+/** The page and REST endpoint for an initiative's founding progress. */
 @NullMarked
 package org.hito.operation.founding.web;
 

@@ -21,7 +21,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** What an initiative told whom, by API. */
+/** The REST endpoints for an initiative's past and planned communications. */
 @RestController
 @RequestMapping("/api/initiatives/{id}/communications")
 class CommunicationApi {

@@ -1,4 +1,4 @@
-/** Pages and endpoints about what an initiative tells whom. */
+/** The pages and REST endpoints for an initiative's communications. */
 @NullMarked
 package org.hito.operation.outreach.web;
 

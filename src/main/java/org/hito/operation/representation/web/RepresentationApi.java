@@ -14,7 +14,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** What is said to governments in the name of firms, for programs. */
+/** The REST endpoints for representations before governments. */
 @RestController
 class RepresentationApi {
 

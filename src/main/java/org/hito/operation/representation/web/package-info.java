@@ -1,4 +1,4 @@
-/** The register of representation, for people and programs. */
+/** The pages and REST endpoints for representations. */
 @NullMarked
 package org.hito.operation.representation.web;
 

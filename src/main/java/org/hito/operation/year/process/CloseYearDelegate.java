@@ -6,7 +6,7 @@ import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.hito.operation.year.WorkYear;
 import org.springframework.stereotype.Component;
 
-/** Closes the year, by which the next one begins. */
+/** Closes the year, which begins the next one. */
 @Component
 class CloseYearDelegate implements JavaDelegate {
 

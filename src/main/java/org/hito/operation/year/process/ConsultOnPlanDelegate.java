@@ -7,7 +7,7 @@ import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.hito.operation.year.AskAboutYear;
 import org.springframework.stereotype.Component;
 
-/** Asks the advisory council about the plan; the request is the business key of the consultation that follows. */
+/** Consults the advisory council on the plan. The request's id is the business key of the consultation that follows. */
 @Component
 class ConsultOnPlanDelegate implements JavaDelegate {
 

@@ -8,7 +8,7 @@ import org.hito.operation.year.Years;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
 
-/** Says that the day has come to which the initiative was held. */
+/** Publishes that the initiative's hold has reached its end date. */
 @Component
 class EndHoldDelegate implements JavaDelegate {
 

@@ -2,6 +2,6 @@ package org.hito.operation.year.process;
 
 import org.jspecify.annotations.Nullable;
 
-/** The year beside what is evaluated and what was to be achieved. */
+/** The evaluation of a year, with its evaluation design and goal. */
 public record EvaluateYearForm(
         @Nullable String design, @Nullable String goal, String achieved, String results, String lessons) {}

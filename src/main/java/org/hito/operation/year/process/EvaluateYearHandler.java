@@ -14,7 +14,7 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Shows what is evaluated and what was to be achieved; the evaluation is kept as it was entered. */
+/** Prefills the evaluation design and the year's goal. The evaluation is stored as entered. */
 @Component
 class EvaluateYearHandler implements FormHandler<EvaluateYearForm> {
 

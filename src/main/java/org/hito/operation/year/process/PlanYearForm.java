@@ -9,7 +9,7 @@ import org.hito.operation.plan.StrategicAxis;
 import org.hito.operation.plan.YearAction;
 import org.jspecify.annotations.Nullable;
 
-/** What the initiative wants to achieve in a year, and by which actions. */
+/** The form for an annual plan: its goal and actions. */
 public record PlanYearForm(String goal, List<Row> actions) {
 
     record Row(
@@ -32,7 +32,7 @@ public record PlanYearForm(String goal, List<Row> actions) {
         }
     }
 
-    /** The actions, each with those that it names by their numbers. */
+    /** The actions, with the row numbers of their predecessors resolved. */
     List<YearAction> planned() {
         List<YearAction> plan = actions.stream().map(Row::action).toList();
         return IntStream.range(0, plan.size())
@@ -44,7 +44,7 @@ public record PlanYearForm(String goal, List<Row> actions) {
                 .toList();
     }
 
-    /** Places in the list, from zero, as people write them: {@code 1, 3}. */
+    /** Parses row numbers as users type them, {@code 1, 3}, into zero-based indexes. */
     static List<Integer> places(@Nullable String numbers) {
         return numbers == null || numbers.isBlank()
                 ? List.of()

@@ -29,7 +29,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Hands out what is to be done already, and takes a plan whose order can be kept. */
+/** Prefills the annual plan with its draft, and checks that the actions' dependencies are feasible. */
 @Component
 class PlanYearHandler implements FormHandler<PlanYearForm> {
 
@@ -82,7 +82,7 @@ class PlanYearHandler implements FormHandler<PlanYearForm> {
         return FormPrefill.of(data);
     }
 
-    /** The plan itself says more: its rows know one another. */
+    /** The stored plan is a better start, because it has the dependencies between its actions. */
     @Override
     public boolean beginsWithLastEntry() {
         return false;
@@ -106,7 +106,7 @@ class PlanYearHandler implements FormHandler<PlanYearForm> {
         return errors;
     }
 
-    /** Nobody waits for an action that is not there, for one that waits for them, or for one that ends too late. */
+    /** Rejects a dependency on a missing action, a cycle, or a predecessor that ends too late. */
     static List<FieldError> waiting(JsonNode rows) {
         List<FieldError> errors = new ArrayList<>();
         List<Set<Integer>> awaited = new ArrayList<>();

@@ -3,7 +3,7 @@ package org.hito.operation.year.process;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** How each action is doing, and the quarter in a few words. */
+/** The progress of each action, and a short summary of the quarter. */
 public record ReportQuarterForm(@Nullable List<Row> actions, String summary, @Nullable List<String> evidence) {
 
     record Row(@Nullable String name, int progress, @Nullable String note) {}

@@ -22,7 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Hands out the actions with the progress that is known; the gateway asks how many quarters are left. */
+/** Prefills the actions with their current progress. On submission, it gives the gateway the number of quarters left. */
 @Component
 class ReportQuarterHandler implements FormHandler<ReportQuarterForm> {
 
@@ -54,7 +54,7 @@ class ReportQuarterHandler implements FormHandler<ReportQuarterForm> {
         return FormPrefill.of(data);
     }
 
-    /** An action begins with the baseline of its indicator. */
+    /** An action cannot start without a baseline for its indicator. */
     @Override
     public List<FieldError> between(TaskFacts task, Answers answers) {
         Year year = years.get(UUID.fromString(task.businessKey()));

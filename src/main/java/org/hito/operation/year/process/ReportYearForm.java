@@ -1,4 +1,4 @@
 package org.hito.operation.year.process;
 
-/** What the council reads first about the year. */
+/** The summary of the annual report for the council. */
 public record ReportYearForm(String summary) {}

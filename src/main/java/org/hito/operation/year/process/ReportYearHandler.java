@@ -11,7 +11,7 @@ import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Hands out a first summary, to be made the director's own, and puts the report before the council. */
+/** Prefills a draft summary for the director to edit, and submits the report to the council. */
 @Component
 class ReportYearHandler implements FormHandler<ReportYearForm> {
 

@@ -17,7 +17,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Names the factors; the review is kept as it was entered. */
+/** Prefills the factors' names. The review is stored as entered. */
 @Component
 class ReviewFactorsHandler implements FormHandler<ReviewFactorsForm> {
 
@@ -33,7 +33,7 @@ class ReviewFactorsHandler implements FormHandler<ReviewFactorsForm> {
         this.json = json;
     }
 
-    /** What was said last year stands beside each factor, so that people see what has changed. */
+    /** Shows last year's rating beside each factor, so that changes are visible. */
     @Override
     public FormPrefill prefill(TaskFacts task) {
         List<YearView.Rated> before = years.before(years.get(UUID.fromString(task.businessKey())))

@@ -18,7 +18,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Beside a task of a year: what the council said last, and where the years are read. */
+/** Shows the council's latest remarks and a link to the years beside a year's task. */
 @Component
 class YearAside implements TaskAside {
 
@@ -91,7 +91,7 @@ class YearAside implements TaskAside {
         return beside;
     }
 
-    /** The way to what is evaluated; first of all where nobody has said it. */
+    /** Links to the evaluation design, or prompts for one if it is missing. */
     private Section designed(Year year) {
         String path = "/initiatives/" + year.initiative() + "/results/design";
         Line line = designs.last(year.initiative()).isPresent()
@@ -100,7 +100,7 @@ class YearAside implements TaskAside {
         return new Section(text("results.design.title"), true, List.of(line));
     }
 
-    /** What firms that took part have beside the others, and how far that goes. */
+    /** Shows how participating firms compare with others, and how reliable that is. */
     private Section compared(Year year) {
         String path = "/initiatives/" + year.initiative() + "/results/comparison?year=" + year.number();
         List<Line> lines = new ArrayList<>(compare.of(year.initiative(), year.number()).stream()

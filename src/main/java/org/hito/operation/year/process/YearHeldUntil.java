@@ -10,7 +10,7 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.workflow.engine.ModelBean;
 import org.springframework.stereotype.Component;
 
-/** The day on which the hold of the initiative ends by itself. */
+/** Gives the process model the date on which the initiative's hold ends automatically. */
 @Component("yearHeldUntil")
 public class YearHeldUntil implements ModelBean {
 

@@ -26,7 +26,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Tasks of a year are for the team of its initiative, and say which year they are about. */
+/** Assigns a year's tasks to the initiative's team, and labels them with the year. */
 @Component
 class YearTasks implements TaskScopes, TaskSubjects {
 
@@ -63,7 +63,7 @@ class YearTasks implements TaskScopes, TaskSubjects {
                 .collect(Collectors.toMap(Year::id, it -> String.valueOf(it.number()))));
     }
 
-    /** A report on a quarter says which one, however many were reported on since. */
+    /** Labels a quarterly report task with its own quarter, even after later reports. */
     @Override
     public Map<String, String> ofTasks(Collection<TaskRow> tasks) {
         Map<String, String> told = new HashMap<>(TaskSubjects.super.ofTasks(tasks));
@@ -81,7 +81,7 @@ class YearTasks implements TaskScopes, TaskSubjects {
         return told;
     }
 
-    /** How many quarters were reported on before these reports were; an open one is the next and is not among them. */
+    /** For each completed report, the number of reports before it. An open report is the next one and is omitted. */
     private Map<String, Integer> reported(List<TaskRow> reports) {
         Map<String, Integer> before = new HashMap<>();
         reports.stream()

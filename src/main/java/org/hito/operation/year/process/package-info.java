@@ -1,4 +1,7 @@
-/** What the model of a year calls: each translates and calls one use case. It holds no rule. */
+/**
+ * The delegates and form handlers of the operating year's process model. Each calls one use case and contains no business
+ * rules.
+ */
 @NullMarked
 package org.hito.operation.year.process;
 

@@ -35,7 +35,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** The team says how an action is doing, and sees what a delay moves before it is meant. */
+/** The page on which the team reports an action's progress and previews what a delay would move. */
 @Controller
 @RequestMapping("/initiatives/{id}/years/{year}/actions/{action}")
 class ActionPages {
@@ -129,7 +129,10 @@ class ActionPages {
         return "redirect:/initiatives/" + id + "/years/" + year;
     }
 
-    /** The same page with what would move; by script that part of it alone is taken over, so it is an answer, not a refusal. */
+    /**
+     * Renders the same page with the moves. A script swaps in only that part, so errors are also returned as a normal
+     * response.
+     */
     @PostMapping("/preview")
     @NotACommand(NotACommand.Reason.READ_ONLY)
     String preview(

@@ -4,10 +4,10 @@ import java.time.LocalDate;
 import java.util.List;
 import org.hito.operation.plan.ActionMove;
 
-/** What another last day of an action would move, itself first. */
+/** The actions that a new end date would move, starting with the action itself. */
 record ActionPreview(List<MovedAction> moves) {
 
-    /** @param workingDays by which it moves; below zero where it becomes earlier */
+    /** @param workingDays by how much it moves; negative if it moves earlier */
     record MovedAction(String what, LocalDate from, LocalDate to, int workingDays) {}
 
     static ActionPreview of(List<ActionMove> moves) {

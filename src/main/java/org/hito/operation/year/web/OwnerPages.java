@@ -24,8 +24,8 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 
 /**
- * What the owner of an action sees at the secret address: that action and nothing else. Looking at it changes nothing. For any other
- * address there is nothing.
+ * The page at an action's secret link, where its owner reports progress. It shows only that action, and viewing it changes
+ * nothing. Any other link is not found.
  */
 @Controller
 @RequestMapping("/progress/{secret}")

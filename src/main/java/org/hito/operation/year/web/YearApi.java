@@ -29,7 +29,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The years of an initiative, for programs. */
+/** The REST endpoints for an initiative's operating years. */
 @RestController
 @RequestMapping("/api/initiatives/{id}/years")
 class YearApi {

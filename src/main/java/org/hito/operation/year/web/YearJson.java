@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * A year in a list.
  *
  * @param approvedOn the day on which the council approved the plan, or null
- * @param outcome what the council decided last about it, or null
+ * @param outcome the council's latest decision on it, or null
  */
 record YearJson(
         UUID id,
@@ -31,8 +31,8 @@ record YearJson(
         List<ActionJson> actions) {
 
     /**
-     * @param waitsFor other actions of the plan that end before it begins
-     * @param notAwaited those of them that were not done when it began, and are not yet
+     * @param waitsFor other actions of the plan that must end before it starts
+     * @param notAwaited those that were unfinished when it started, and still are
      * @param progress in per cent
      */
     record ActionJson(

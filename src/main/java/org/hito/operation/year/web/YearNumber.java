@@ -3,7 +3,7 @@ package org.hito.operation.year.web;
 import java.beans.PropertyEditorSupport;
 import org.hito.platform.NotFound;
 
-/** A number in a path; what is none names neither a year nor a paper. */
+/** Parses a year or document number in a path. A value that is not a number gives 404. */
 final class YearNumber extends PropertyEditorSupport {
 
     @Override

@@ -35,7 +35,7 @@ import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 
-/** The years of an initiative, for reading: the newest one whole, and the way to the others. */
+/** The read-only pages of an initiative's operating years: the newest in full, with links to the others. */
 @Controller
 class YearPages {
 
@@ -136,7 +136,7 @@ class YearPages {
         return "operation/year";
     }
 
-    /** With which plan or report were approved, as far as the reader sees them. */
+    /** The conditions attached to the approval of the plan or report, as far as the reader may see them. */
     private List<FollowedCondition> conditions(UUID initiative, List<YearPaper> papers) {
         Set<UUID> items =
                 papers.stream().map(YearPaper::item).filter(Objects::nonNull).collect(Collectors.toSet());

@@ -1,4 +1,4 @@
-/** The years of an initiative, for people and programs. */
+/** The pages and REST endpoints for an initiative's operating years. */
 @NullMarked
 package org.hito.operation.year.web;
 
