@@ -17,7 +17,7 @@ import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Declares and reads activity codes. Whoever reads the register reads them. */
+/** Declares and reads activity codes. Anyone who may read the register may read them. */
 @Component
 public class OrganisationActivities implements RecordDeclaration {
 

@@ -13,8 +13,8 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Addresses at which a contact reads, without an account, what it has agreed to, and takes it back. One stands in every mail and
- * never ends: a consent may be taken back at any time (Ley 1581 of 2012).
+ * Secret links at which a contact without an account can read and withdraw their consent. Every mail contains one. They
+ * never expire, because consent may be withdrawn at any time (Ley 1581 of 2012).
  */
 @Component
 public class ConsentLinks {
@@ -34,7 +34,7 @@ public class ConsentLinks {
         this.clock = clock;
     }
 
-    /** The path of a new one. */
+    /** Creates a link and returns its path. */
     @Transactional(propagation = Propagation.MANDATORY)
     public String of(Contact contact) {
         String secret = SecretToken.random();
@@ -44,7 +44,7 @@ public class ConsentLinks {
         return "/consents/" + secret;
     }
 
-    /** The contact as it stands today, also one that has taken its consent back. */
+    /** The contact of a link, even if the consent was withdrawn. */
     public Contact behind(String secret) {
         return jdbc.sql("SELECT contact FROM actor_consent_link WHERE hash = ?")
                 .param(SecretToken.hash(secret))
@@ -54,7 +54,7 @@ public class ConsentLinks {
                 .orElseThrow(() -> new NotFound("problem.consent-link-unknown"));
     }
 
-    /** Once is enough; whoever asks again changes nothing. */
+    /** Withdraws the consent. Repeating this changes nothing. */
     @Transactional
     public void takeBack(String secret) {
         UUID contact = behind(secret).id();

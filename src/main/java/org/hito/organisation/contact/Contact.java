@@ -9,13 +9,13 @@ import org.springframework.context.MessageSourceResolvable;
 import org.springframework.context.support.DefaultMessageSourceResolvable;
 
 /**
- * A person of an organisation, with the consent.
+ * A contact person of an organisation, with their consent.
  *
  * @param person null once the consent is withdrawn or the person erased
- * @param textVersion of the consent, {@code actor.consent.<version>} in i18n
- * @param commitment what the trail holds of the person
- * @param account by which the person signs in for the organisation, if it was given one; it ends with the consent
- * @param controller whom the consent text named at the time, or null if it named nobody
+ * @param textVersion the version of the consent text, {@code actor.consent.<version>} in i18n
+ * @param commitment the salted hash of the person's data in the audit log
+ * @param account the person's account for the organisation, if any; it ends with the consent
+ * @param controller the data controller that the consent text named at the time, or null
  */
 public record Contact(
         UUID id,

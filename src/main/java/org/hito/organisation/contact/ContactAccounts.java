@@ -5,7 +5,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** The account of a contact lasts no longer than the consent. */
+/** Closes or erases a contact's account, which must not outlast the consent. */
 @Component
 class ContactAccounts {
 

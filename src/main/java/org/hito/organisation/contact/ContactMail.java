@@ -4,19 +4,19 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.Predicate;
 
-/** Mail to people of organisations who have no account. Implemented where mails are written. */
+/** Sends mail to contacts who have no account. Implemented by the notification module. */
 public interface ContactMail {
 
-    /** Whether mail leaves here at all; where it does not, somebody has to call. */
+    /** Whether mail can be sent at all. If not, the contact must be phoned. */
     boolean leaves();
 
     /**
-     * Writes a letter, in the transaction of what it tells.
+     * Queues a mail in the transaction of the event that it reports.
      *
-     * @param to a contact whose consent stands, for its purpose only
-     * @param words beginning of its texts in i18n: {@code <words>.subject}, {@code <words>.lead}, {@code <words>.action}
-     * @param facts placeholders of the texts
-     * @param path of the page that it leads to, which needs no sign-in; the consent is taken back at an address of its own
+     * @param to a contact with a valid consent for this purpose
+     * @param words the prefix of its message keys: {@code <words>.subject}, {@code <words>.lead}, {@code <words>.action}
+     * @param facts the values of the texts' placeholders
+     * @param path the linked page, which needs no sign-in; the consent is withdrawn through a separate link
      */
     void write(Contact to, String words, Map<String, String> facts, String path);
 

@@ -1,6 +1,6 @@
 package org.hito.organisation.contact;
 
-/** What a person may be reached for. */
+/** The purposes for which a person may be contacted. */
 public enum ContactPurpose {
     PARTICIPATION,
     SERVICES,

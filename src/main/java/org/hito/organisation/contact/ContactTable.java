@@ -18,7 +18,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Rows of contacts; of one whose consent is withdrawn no values are read. */
+/** SQL access to contacts. Personal data are not loaded after the consent is withdrawn. */
 @Component
 class ContactTable {
 
@@ -69,7 +69,7 @@ class ContactTable {
                 .list();
     }
 
-    /** Names of those who may be reached, of organisations that take part in one of these initiatives. */
+    /** The names of the consenting contacts of organisations that participate in these initiatives. */
     List<PeopleToName.Named> namedIn(Collection<UUID> initiatives) {
         return jdbc.sql(
                         """
@@ -84,7 +84,7 @@ class ContactTable {
                 .list();
     }
 
-    /** Where people of organisations that take part in an initiative may be reached. */
+    /** The mail addresses of the contacts of an initiative's participants. */
     List<ContactsWithAccount.Reached> reachedIn(UUID initiative) {
         return jdbc.sql(
                         """
@@ -106,7 +106,7 @@ class ContactTable {
         return jdbc.sql(SELECT + " WHERE c.id = ?").param(id).query(ROW).optional();
     }
 
-    /** Who the person is, also once the consent is withdrawn: for whoever erases it. */
+    /** The person's data, even after the consent is withdrawn. Only for erasure. */
     Map<String, @Nullable String> values(UUID id) {
         return jdbc
                 .sql(
@@ -153,7 +153,7 @@ class ContactTable {
                 .update();
     }
 
-    /** Values and salt are gone; the commitment alone tells nothing. */
+    /** Deletes the personal data and the salt. The remaining hash reveals nothing. */
     void erased(UUID id, Instant at) {
         jdbc.sql("UPDATE actor_contact SET erased_at = ?, withdrawn_at = coalesce(withdrawn_at, ?) WHERE id = ?")
                 .params(Timestamp.from(at), Timestamp.from(at), id)

@@ -17,7 +17,7 @@ import org.hito.platform.Permission;
 import org.hito.platform.past.Past;
 import org.springframework.stereotype.Component;
 
-/** Contacts are seen and kept by the teams of initiatives in which the organisation takes part, and by nobody else. */
+/** Reads contacts. Only the teams of initiatives in which the organisation participates may see and edit them. */
 @Component
 public class Contacts implements SubjectLoader<Contact> {
 
@@ -40,7 +40,7 @@ public class Contacts implements SubjectLoader<Contact> {
         this.access = access;
     }
 
-    /** Today, whatever day is read. */
+    /** Uses today's access, even with an as-of date. */
     public boolean seen(Organisation organisation) {
         return past.now(() -> organisations.initiatives(organisation)).stream()
                 .anyMatch(it -> access.sight(it) == Sight.TEAM);
@@ -56,7 +56,7 @@ public class Contacts implements SubjectLoader<Contact> {
         return table.of(organisation);
     }
 
-    /** For others it does not exist. */
+    /** Throws not found for users outside those teams. */
     public Contact get(UUID id) {
         Contact contact = table.get(id);
         if (!seen(organisations.known(contact.organisation()))) {
@@ -65,7 +65,7 @@ public class Contacts implements SubjectLoader<Contact> {
         return contact;
     }
 
-    /** As a form named them before anybody was asked for consent. */
+    /** The people whom forms named before Hito asked for consent. */
     public List<String> earlier(UUID organisation) {
         permission(organisations.get(organisation)).require();
         return earlier.of(organisation);

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Contacts of organisations; that somebody consented, when and to what stays. */
+/** Finds and erases contacts' personal data. The record of when and to what they consented stays. */
 @Component
 class ContactsToErase implements ErasablePeople {
 
@@ -77,7 +77,7 @@ class ContactsToErase implements ErasablePeople {
                 .list();
     }
 
-    /** Their consent was taken back, and nobody has asked for another one. */
+    /** Contacts who withdrew their consent and were not asked for a new one. */
     @Override
     public List<Due> due(Instant now) {
         int years = Objects.requireNonNull(KeptFor.CONTACTS.years());

@@ -13,10 +13,7 @@ import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.springframework.stereotype.Component;
 
-/**
- * People of organisations who can sign in: the contact and the account have the same mail, which only administrators give to an
- * account.
- */
+/** Matches contacts to user accounts by mail address. Only administrators can set an account's address. */
 @Component
 public class ContactsWithAccount {
 
@@ -30,12 +27,12 @@ public class ContactsWithAccount {
         this.people = people;
     }
 
-    /** Organisations of an initiative that a person speaks for. */
+    /** The initiative's organisations that the person represents. */
     public Set<UUID> organisationsOf(UUID person, UUID initiative) {
         return in(initiative, List.of(person)).getOrDefault(person, Set.of());
     }
 
-    /** The same of everybody who may sign in. */
+    /** The same for all enabled users. */
     public Map<UUID, Set<UUID>> in(UUID initiative) {
         return in(initiative, people.enabled().stream().map(PersonView::id).toList());
     }

@@ -90,7 +90,7 @@ public class ImportedContacts implements ImportReversal {
                 .toList();
     }
 
-    /** The caller has checked that each organisation is an actor in an initiative of the current user's teams. */
+    /** The caller has checked that each organisation is a participant in an initiative of the current user's teams. */
     @Transactional(propagation = Propagation.MANDATORY)
     public List<ImportItem> record(List<Candidate> candidates, Consent consent) {
         DataController controller = community.controller().orElse(null);

@@ -33,9 +33,9 @@ import org.springframework.http.HttpStatus;
 public class InviteContact implements ButtonCommand<Contact, InviteContact.Invitation> {
 
     /**
-     * An invitation that can be taken up once.
+     * A one-time invitation.
      *
-     * @param path of the page where the person sets a password, null where a mail tells it
+     * @param path the page on which the person sets a password; null if the link was mailed
      */
     public record Invitation(Contact contact, @Nullable String path, Instant expiresAt) {}
 

@@ -11,15 +11,15 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * People whom a form can name: those with an account, and contacts who consented, of organisations that take part in the
- * initiatives of whoever asks. Only members of a team are told.
+ * Suggests people for a form field: users, and consenting contacts of the participants in the current user's initiatives.
+ * Only team members get suggestions.
  */
 @Component
 public class PeopleToName {
 
     private static final int LEAST = 2;
 
-    /** @param organisation of a contact, or null */
+    /** @param organisation a contact's organisation, or null */
     public record Named(String name, @Nullable String organisation) {
 
         private boolean has(String[] words) {
@@ -38,7 +38,7 @@ public class PeopleToName {
         this.contacts = contacts;
     }
 
-    /** Those whose names have words that begin like each of these. */
+    /** The people whose names have a word that starts with each typed word. */
     public List<Named> found(String typed, int most) {
         String plain = PlainName.of(typed);
         List<UUID> mine = team.membershipsOf(people.current().id()).stream()

@@ -14,7 +14,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Whom of an organisation one may write to for a purpose: those who agreed to just that, as long as the consent stands. */
+/** Finds the contacts who may be written to for a purpose: those with a valid consent for exactly that purpose. */
 @Component
 public class ReachableContacts {
 
@@ -33,31 +33,31 @@ public class ReachableContacts {
         this.accounts = accounts;
     }
 
-    /** The one who agreed last. */
+    /** The contact who consented most recently. */
     public Optional<Contact> of(UUID organisation, ContactPurpose purpose) {
         return table.of(organisation).stream()
                 .filter(it -> it.status() == Contact.Status.ACTIVE && it.purpose() == purpose)
                 .max(Comparator.comparing(Contact::recordedAt));
     }
 
-    /** Nobody, once the consent was taken back. */
+    /** Empty if the consent was withdrawn. */
     public Optional<Contact> still(UUID contact) {
         return Optional.of(table.get(contact)).filter(it -> it.status() == Contact.Status.ACTIVE);
     }
 
-    /** Whether it is still known who that is, also after the consent was taken back; erased, there is nobody. */
+    /** Whether the contact's data still exist. They do after a withdrawal, but not after erasure. */
     public boolean known(UUID contact) {
         return table.get(contact).status() != Contact.Status.ERASED;
     }
 
-    /** Whoever wants no account wants no more mails either. */
+    /** Declining an account also withdraws the consent to mails. */
     @EventListener
     @Transactional(propagation = Propagation.MANDATORY)
     public void on(AccountDeclined event) {
         table.withAccount(event.person()).ifPresent(it -> takeBack(it.id()));
     }
 
-    /** The person takes the consent back, without anybody's help. */
+    /** Withdraws the consent at the contact's own request. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void takeBack(UUID id) {
         Contact contact = table.lock(id);

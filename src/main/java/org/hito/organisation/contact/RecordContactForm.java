@@ -3,7 +3,7 @@ package org.hito.organisation.contact;
 import java.time.LocalDate;
 import org.jspecify.annotations.Nullable;
 
-/** A contact as it is recorded. */
+/** The form that records a contact and their consent. */
 public record RecordContactForm(
         String name,
         @Nullable String position,

@@ -1,6 +1,6 @@
 /**
- * People of organisations whom a team may reach: only with a consent on record, only for its purpose, and only as long as it
- * stands (Ley 1581/2012). Who they are can be erased; that and how they consented stays verifiable.
+ * Contact persons of organisations. A team may contact them only with a recorded, valid consent and for its purpose (Ley
+ * 1581/2012). Their personal data can be erased, while the consent stays verifiable.
  */
 @NamedInterface("contact")
 @NullMarked

@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 
-/** Finds the actors on which other records of their initiative depend. */
+/** Finds the participants on which other records of their initiative depend. */
 public interface ActorUses {
 
     /**
      * @param removed those that would leave their initiative; the others would only lose their enrolment
-     * @return the ids of the actors that must stay
+     * @return the ids of the participants that must stay
      */
     Set<UUID> used(List<ImportedActor> actors, Set<UUID> removed);
 }

@@ -23,8 +23,9 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * The one door: whatever names a firm as taking part in an initiative, the same table and the same rule on primary identity say
- * whether it does. Nothing fails over it; who is not admitted stays in the register of the initiative with the reasons.
+ * Decides whether a firm that a form or import names may participate. Every entry point uses the same eligibility table and
+ * primary identity rule. It never fails the caller: a firm that is not admitted stays in the initiative's register with the
+ * reasons.
  */
 @Component
 public class Admission {
@@ -65,7 +66,7 @@ public class Admission {
         ask(event.initiative(), links);
     }
 
-    /** What was missing may be known now, and what was wrong be right. */
+    /** Evaluates the firm again, because missing or wrong data may have been corrected. */
     @EventListener
     @Transactional(propagation = Propagation.MANDATORY)
     public void on(OrganisationCorrected event) {
@@ -86,7 +87,7 @@ public class Admission {
         }
     }
 
-    /** What people decided about a firm stands until somebody proposes it. */
+    /** Whether the rules are evaluated again. A decision made by a person stays until the firm is proposed again. */
     static boolean asked(@Nullable Enrolment known) {
         return known == null
                 || known.status() == EnrolmentStatus.INCOMPLETE

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Rows of enrolments that nobody proposed: a form named the firm. */
+/** SQL access to the enrolments that arose from a form naming the firm, rather than from a proposal. */
 @Component
 class AdmissionTable {
 
@@ -22,7 +22,7 @@ class AdmissionTable {
         this.enrolments = enrolments;
     }
 
-    /** In how many other initiatives each firm takes part or is proposed, and whether it identifies with one. */
+    /** In how many other initiatives a firm participates or is proposed, and whether it has declared a primary one. */
     record Elsewhere(UUID organisation, int initiatives, boolean identified) {}
 
     Map<UUID, Elsewhere> elsewhere(UUID initiative, Collection<UUID> organisations) {
@@ -43,7 +43,7 @@ class AdmissionTable {
                 .collect(Collectors.toMap(Elsewhere::organisation, it -> it));
     }
 
-    /** What a form made of a firm, in the place of what one made of it before. */
+    /** Stores the verdict on a firm that a form named, replacing the previous one. */
     void judged(Enrolment it) {
         jdbc.sql("DELETE FROM enrolment WHERE initiative = ? AND organisation = ? AND NOT proposed"
                         + " AND status IN ('INCOMPLETE', 'NOT_ELIGIBLE', 'TO_DECIDE')")
@@ -57,7 +57,7 @@ class AdmissionTable {
                 .update();
     }
 
-    /** What forms made of a firm that does not take part, which a proposal overtakes. */
+    /** Deletes the negative verdicts from forms that a proposal supersedes. */
     void overtaken(UUID initiative, UUID organisation) {
         jdbc.sql("DELETE FROM enrolment WHERE initiative = ? AND organisation = ? AND NOT proposed"
                         + " AND status IN ('INCOMPLETE', 'NOT_ELIGIBLE')")
@@ -65,7 +65,7 @@ class AdmissionTable {
                 .update();
     }
 
-    /** Those that a form named and that do not take part, as far as the initiative goes on. */
+    /** The firm's failed enrolments from forms, in open initiatives. */
     List<Enrolment> waiting(UUID organisation) {
         return jdbc.sql(
                         EnrolmentTable.SELECT
@@ -76,7 +76,7 @@ class AdmissionTable {
                 .list();
     }
 
-    /** Proposals that the rules ended and nobody has made anew, as far as the initiative goes on. */
+    /** The firm's proposals that the rules rejected and nobody has repeated, in open initiatives. */
     List<Enrolment> proposedInVain(UUID organisation) {
         return jdbc.sql(
                         EnrolmentTable.SELECT
@@ -92,7 +92,7 @@ class AdmissionTable {
                 .list();
     }
 
-    /** Where the firm takes part, as far as the initiative goes on. */
+    /** The firm's enrolments as a participant in open initiatives. */
     List<Enrolment> participating(UUID organisation) {
         return jdbc.sql(EnrolmentTable.SELECT
                         + " JOIN initiative_view i ON i.id = e.initiative WHERE e.organisation = ? AND e.status IN ('ENROLLED', 'TO_DECIDE')"
@@ -102,7 +102,7 @@ class AdmissionTable {
                 .list();
     }
 
-    /** What the rules say of one by now. */
+    /** Stores a new verdict of the rules. */
     void reviewed(UUID id, EnrolmentStatus status, List<String> reasons, String decisionTable) {
         jdbc.sql("UPDATE enrolment SET status = ?, reasons = ?, decision_table = ? WHERE id = ?")
                 .param(status.name())
@@ -112,7 +112,7 @@ class AdmissionTable {
                 .update();
     }
 
-    /** Firms of earlier days that nobody has held against the rules. */
+    /** Older enrolments that were never checked against the rules. */
     List<Enrolment> unchecked() {
         return jdbc.sql(EnrolmentTable.SELECT
                         + " WHERE e.status = 'TO_DECIDE' AND e.decision_table IS NULL ORDER BY e.requested_at, e.id")

@@ -8,7 +8,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Holds a proposed firm against the rules of the region. */
+/** Checks a proposed firm against the region's eligibility rules. */
 @Component
 public class CheckEligibility {
 
@@ -31,7 +31,7 @@ public class CheckEligibility {
         this.region = region;
     }
 
-    /** @param identityNeeded whether the firm takes part in another initiative already */
+    /** @param identityNeeded whether the firm already participates in another initiative */
     public record Verdict(boolean eligible, boolean identityNeeded) {}
 
     @Transactional(propagation = Propagation.MANDATORY)

@@ -11,9 +11,8 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * What the register says of a firm has changed after somebody proposed it: a proposal that the rules ended tells what speaks
- * against the firm now, if anything, so that it may be made again; one that takes part goes on, and where something new speaks
- * against it the director decides.
+ * Checks a firm's eligibility again after its directory data are corrected. A rejected proposal gets the current reasons, if
+ * any, so that it can be repeated. A participant stays, and the director decides on any new reason against it.
  */
 @Component
 class CorrectedFirm {
@@ -45,7 +44,7 @@ class CorrectedFirm {
             Decisions.Evaluation evaluation = evaluate(rules, firm, it);
             List<String> reasons = Eligibility.reasons(evaluation);
             if (!reasons.equals(it.reasons())) {
-                // without any reason left it waits for whoever proposes it again
+                // With no reasons left, it waits to be proposed again.
                 EnrolmentStatus status = reasons.isEmpty() ? EnrolmentStatus.INCOMPLETE : Admission.status(reasons);
                 table.reviewed(it.id(), status, reasons, evaluation.reference());
                 trail.checked(it, evaluation, reasons);

@@ -15,7 +15,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** The director decides; a firm that takes part enters the register of actors of the initiative with its link. */
+/**
+ * Records the director's decision on an enrolment. An admitted firm is added to the initiative's participants with its chain
+ * link.
+ */
 @Component
 public class DecideEnrolment {
 

@@ -8,7 +8,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** A firm of two initiatives says which of them it identifies with (Q38). */
+/** Records the primary initiative of a firm that is in two (Q38). */
 @Component
 public class DeclareIdentity {
 

@@ -90,7 +90,7 @@ public class DropEnrolment implements InputCommand<Enrolment, SentGrounds, None>
         dropAll(event.initiative());
     }
 
-    /** The firm turned out to be another one that takes part or is proposed already. */
+    /** Drops the enrolment of a firm that was merged into one that already participates or is proposed. */
     void merged(Enrolment enrolment) {
         drop(table.lock(enrolment.id()), currentActor.person(), null);
     }
@@ -107,7 +107,7 @@ public class DropEnrolment implements InputCommand<Enrolment, SentGrounds, None>
         table.of(initiative).stream().filter(Enrolment::living).forEach(it -> end(table.lock(it.id()), null, null));
     }
 
-    /** A firm does not stay bound to an initiative in which it does not take part. */
+    /** Also clears the firm's primary identity with an initiative that it leaves. */
     void end(Enrolment enrolment, @Nullable UUID by, @Nullable String grounds) {
         if (enrolment.open()) {
             drop(enrolment, by, grounds);

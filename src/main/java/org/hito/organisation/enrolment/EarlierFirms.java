@@ -12,8 +12,8 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Firms that took part before forms asked the rules are held against them once. Those that the rules would refuse go on taking
- * part until the director decides.
+ * At startup, checks firms that joined before forms applied the eligibility rules, once. A firm that fails keeps
+ * participating until the director decides.
  */
 @Component
 class EarlierFirms {

@@ -10,7 +10,10 @@ import org.hito.platform.SearchWords;
 import org.hito.workflow.engine.Decisions.Evaluation;
 import org.jspecify.annotations.Nullable;
 
-/** What a firm must be to take part (Q33), weighed by a decision table that a region may change: each row is a reason against it. */
+/**
+ * The inputs and results of the decision table for a firm's eligibility (Q33), which a region may change. Each matching row
+ * is a reason against the firm.
+ */
 public final class Eligibility {
 
     static final String DECISION = "firm-eligibility";
@@ -18,12 +21,12 @@ public final class Eligibility {
     static final String IN_REGION = "inRegion";
     static final String OUTSIDE_REGION = "OUTSIDE_REGION";
 
-    /** In so many initiatives a firm may take part (Q38). */
+    /** The maximum number of initiatives in which a firm may participate (Q38). */
     static final int MOST_INITIATIVES = 2;
 
     private Eligibility() {}
 
-    /** @param otherInitiatives in how many others it takes part */
+    /** @param otherInitiatives the number of other initiatives in which it participates */
     public static Map<String, Object> inputs(
             Organisation firm, @Nullable ChainLink chainLink, int otherInitiatives, Region region) {
         Map<String, Object> inputs = new LinkedHashMap<>();
@@ -36,10 +39,10 @@ public final class Eligibility {
         return inputs;
     }
 
-    /** A firm of another initiative that has not said which it identifies with (Q38). */
+    /** The firm is in another initiative and has not declared its primary one (Q38). */
     static final String NO_IDENTITY = "NO_IDENTITY";
 
-    /** Reasons that say that something is not known, and not that the firm cannot take part; a box without tick tells nothing. */
+    /** The reasons that mean missing data rather than ineligibility. An unticked box counts as unknown. */
     static final Set<String> UNKNOWN = Set.of("MUNICIPALITY_UNKNOWN", "NO_CHAIN_LINK", "NOT_CONSTITUTED", NO_IDENTITY);
 
     static List<String> reasons(Evaluation evaluation) {

@@ -7,13 +7,13 @@ import org.hito.organisation.register.ChainLink;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The request that a firm takes part in an initiative, and what became of it.
+ * A firm's request to participate in an initiative, and its outcome.
  *
- * @param firm its name in the register
- * @param reasons codes of the rules that speak against it, see {@link Eligibility}
- * @param decisionTable decision and version that gave them
- * @param primaryInitiative the one that a firm of two identifies with (Q38)
- * @param fit how its activity fits both chains
+ * @param firm its name in the directory
+ * @param reasons the codes of the rules that it fails, see {@link Eligibility}
+ * @param decisionTable the decision and version that gave them
+ * @param primaryInitiative the primary initiative of a firm that is in two (Q38)
+ * @param fit how its activity fits both value chains
  * @param grounds why it was declined or dropped
  */
 public record Enrolment(
@@ -34,7 +34,7 @@ public record Enrolment(
         @Nullable Instant decidedAt,
         @Nullable String grounds) {
 
-    /** A firm of earlier days, held against the rules: it goes on taking part, and the director decides if they speak against it. */
+    /** Applies a check of the rules to an existing participant. It keeps participating, and the director decides if it fails. */
     Enrolment checked(List<String> found, String table) {
         return new Enrolment(
                 id,
@@ -66,7 +66,7 @@ public record Enrolment(
         return status == EnrolmentStatus.REQUESTED;
     }
 
-    /** Under way, or the firm takes part. */
+    /** Whether the request is open or the firm participates. */
     public boolean living() {
         return open() || takesPart();
     }

@@ -7,7 +7,7 @@ import org.hito.organisation.register.Organisations;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Firms of the register that could be proposed for an initiative. */
+/** Finds firms in the directory that could be proposed for an initiative. */
 @Component
 public class EnrolmentCandidates {
 
@@ -19,7 +19,7 @@ public class EnrolmentCandidates {
         this.organisations = organisations;
     }
 
-    /** By name the first that is constituted, in a link, and neither proposed nor enrolled there. */
+    /** The first firm by name that is legally constituted, has a chain link, and is neither proposed nor enrolled there. */
     public Optional<Organisation> first(UUID initiative) {
         return jdbc.sql(
                         """

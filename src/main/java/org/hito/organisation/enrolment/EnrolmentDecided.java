@@ -4,10 +4,10 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The director has decided whether a firm takes part. Published in the deciding transaction.
+ * Published in the transaction in which the director decides on an enrolment.
  *
  * @param requestedBy who proposed the firm
- * @param grounds why not; null where it takes part
+ * @param grounds why it was declined; null if it was admitted
  */
 public record EnrolmentDecided(
         UUID enrolment, UUID initiative, String firm, UUID requestedBy, boolean enrolled, @Nullable String grounds) {}

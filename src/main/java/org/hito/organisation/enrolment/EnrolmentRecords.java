@@ -35,7 +35,7 @@ class EnrolmentRecords implements RecordDeclaration {
     private static final List<String> IDENTITY = List.of("primaryInitiative", "fit");
     private static final String REQUESTED = "requestedAt";
 
-    /** Whether a firm takes part after an entry, or how that ended; nothing while it does not yet. */
+    /** The enrolment's status after each audit event; empty while the firm does not participate yet. */
     private static final Map<String, Optional<EnrolmentStatus>> STANDS = Map.ofEntries(
             Map.entry("actor.enrolment-requested", Optional.empty()),
             Map.entry("actor.firm-eligible", Optional.empty()),
@@ -50,7 +50,7 @@ class EnrolmentRecords implements RecordDeclaration {
             Map.entry("actor.enrolment-declined", Optional.of(EnrolmentStatus.DECLINED)),
             Map.entry("actor.enrolment-dropped", Optional.of(EnrolmentStatus.DROPPED)));
 
-    /** Each tells what somebody decided of the firm, or that it went with its initiative. */
+    /** The events of a person's decision on the firm, or of its leaving with a closed initiative. */
     static final Set<String> ENDED = Set.of(
             "actor.firm-kept",
             "actor.firm-enrolled",
@@ -59,7 +59,7 @@ class EnrolmentRecords implements RecordDeclaration {
             "actor.enrolment-declined",
             "actor.enrolment-dropped");
 
-    /** Each tells what the rules said of the firm. */
+    /** The events of a verdict of the rules. */
     private static final Set<String> JUDGED = Set.of(
             "actor.firm-eligible",
             "actor.firm-not-eligible",
@@ -170,7 +170,7 @@ class EnrolmentRecords implements RecordDeclaration {
                                 Match.COPY,
                                 of("requested_by AS actor"))
                         .since(AUTHOR),
-                // who named a firm in a form gives no reasons
+                // Naming a firm in a form needs no reason.
                 new Comparison(
                                 ENROLMENT,
                                 Set.of(ASKED),
@@ -205,7 +205,7 @@ class EnrolmentRecords implements RecordDeclaration {
                                 Match.COPY,
                                 of("decided_by AS \"decidedBy\", decided_at AS \"decidedAt\""))
                         .since(DECIDED.toArray(String[]::new)),
-                // where none is known the rules are asked with one of the register, which is not kept
+                // Without a chain link, the rules use one from the directory, which is not stored in the enrolment.
                 links(" WHERE chain_link IS NOT NULL", new Links()),
                 links(" WHERE chain_link IS NULL", (event, link) -> link == null ? null : known(link)),
                 new Comparison(
@@ -259,7 +259,7 @@ class EnrolmentRecords implements RecordDeclaration {
         return link.equals("null") || link.equals("") ? null : link;
     }
 
-    /** Earlier versions entered it only among what the rules were asked with. */
+    /** Earlier versions logged the chain link only among the rules' inputs. */
     private static final class Links implements Reading {
 
         private static final String INPUTS = "inputs";
@@ -279,7 +279,7 @@ class EnrolmentRecords implements RecordDeclaration {
         }
     }
 
-    /** Two firms that are one declare theirs without an enrolment that keeps it. */
+    /** Merged firms declare their primary identity without an enrolment that stores it. */
     private static final class Identities implements Reading {
 
         @Override

@@ -1,17 +1,17 @@
 package org.hito.organisation.enrolment;
 
-/** Where the request stands. */
+/** The status of an enrolment. */
 public enum EnrolmentStatus {
     REQUESTED,
-    /** The rules of the region speak against it. */
+    /** The firm fails the region's eligibility rules. */
     NOT_ELIGIBLE,
-    /** A form named the firm, and something that the rules ask about is not known yet. */
+    /** A form named the firm, and data that the rules need are missing. */
     INCOMPLETE,
     ENROLLED,
-    /** Takes part since before the rules were asked; the director decides whether it goes on. */
+    /** The firm joined before the rules were applied. The director decides whether it stays. */
     TO_DECIDE,
     DECLINED,
-    /** Taken back, or its initiative closed. */
+    /** The request was withdrawn, or its initiative closed. */
     DROPPED,
     /** The firm took part and does so no longer. */
     LEFT

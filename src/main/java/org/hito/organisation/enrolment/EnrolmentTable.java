@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Rows of enrolments. */
+/** SQL access to enrolments. */
 @Component
 class EnrolmentTable {
 
@@ -45,7 +45,7 @@ class EnrolmentTable {
         this.jdbc = jdbc;
     }
 
-    /** Whoever counts in how many initiatives a firm takes part, or adds one, does so alone. */
+    /** Locks the firm while its initiatives are counted or one is added. */
     void lockFirm(UUID organisation) {
         jdbc.sql("SELECT id FROM organisation WHERE id = ? FOR UPDATE")
                 .param(organisation)
@@ -87,7 +87,7 @@ class EnrolmentTable {
 
     private record OfInitiative(UUID initiative) {}
 
-    /** What became of each firm of an initiative: the one that is under way, or else the newest. */
+    /** Each firm's enrolment in an initiative: the active one, or else the newest. */
     Map<UUID, Enrolment> last(UUID initiative) {
         Map<UUID, Enrolment> last = new HashMap<>();
         of(initiative)
@@ -173,7 +173,7 @@ class EnrolmentTable {
                 .update();
     }
 
-    /** Whatever firm takes part in one initiative identifies with that one, and nobody with an initiative that is not theirs. */
+    /** Deletes the firm's primary identity if it left that initiative, or is now in only one. */
     void forgetIdentity(UUID organisation, UUID left) {
         jdbc.sql(
                         """

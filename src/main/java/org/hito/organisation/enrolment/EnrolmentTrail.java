@@ -10,11 +10,11 @@ import org.hito.workflow.engine.Decisions.Evaluation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** What the history of the initiative says of enrolments. */
+/** Writes the audit entries of enrolments to the initiative's history. */
 @Component
 class EnrolmentTrail {
 
-    /** Who asked for it, also where the rules were asked by somebody else. */
+    /** The field for who requested the enrolment, even if another user triggered the check. */
     static final String BY = "requestedBy";
 
     private final Trail trail;
@@ -31,7 +31,7 @@ class EnrolmentTrail {
         checked(it, evaluation, reasons, reasons.isEmpty() ? "actor.firm-eligible" : "actor.firm-not-eligible");
     }
 
-    /** What the rules say of a firm that a form named. */
+    /** Logs the verdict on a firm that a form named. */
     void judged(Enrolment it, Evaluation evaluation) {
         String event =
                 switch (it.status()) {
@@ -72,7 +72,7 @@ class EnrolmentTrail {
         trail.record(decided(it, event, by, at).with("grounds", grounds));
     }
 
-    /** @param by nobody where it ended with its initiative */
+    /** @param by null if it ended with its initiative */
     private static TrailEntry decided(Enrolment it, String event, @Nullable UUID by, Instant at) {
         return of(it, event)
                 .with("decidedBy", by == null ? null : by.toString())

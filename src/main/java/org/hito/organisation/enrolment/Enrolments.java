@@ -19,7 +19,7 @@ import org.hito.platform.Permission;
 import org.hito.platform.past.Past;
 import org.springframework.stereotype.Component;
 
-/** Reads enrolments. They are seen with their initiative; its director and its professional propose firms. */
+/** Reads enrolments, for anyone who sees their initiative. Its director and professional propose firms. */
 @Component
 public class Enrolments implements SubjectLoader<Enrolment> {
 
@@ -45,7 +45,7 @@ public class Enrolments implements SubjectLoader<Enrolment> {
         this.past = past;
     }
 
-    /** Newest first, of an initiative that the acting person sees. */
+    /** The enrolments of an initiative that the current user sees, newest first. */
     public List<Enrolment> of(UUID initiative) {
         return table.of(access.visible(initiative).id());
     }
@@ -61,24 +61,24 @@ public class Enrolments implements SubjectLoader<Enrolment> {
         return enrolment;
     }
 
-    /** Those of a firm in initiatives that the acting person sees. */
+    /** The firm's enrolments in initiatives that the current user sees. */
     public List<Enrolment> ofFirm(UUID organisation) {
         return table.ofFirm(organisation).stream()
                 .filter(it -> access.seesMoreThanName(initiatives.get(it.initiative())))
                 .toList();
     }
 
-    /** The initiative that a firm of two identifies with, by its name if the acting person sees it. */
+    /** The id of the primary initiative of a firm that is in two. Show its name only if the current user sees it. */
     public Optional<UUID> identity(UUID organisation) {
         return table.identity(organisation);
     }
 
-    /** For whoever does a task of the process, which is checked by the inbox. */
+    /** Loads an enrolment for a task, without an access check. The task list has checked the user. */
     public Enrolment ofTask(UUID id) {
         return table.get(id);
     }
 
-    /** The firms that they are about, by their ids. */
+    /** The firms' names by enrolment id. */
     public Map<UUID, String> firms(Collection<UUID> ids) {
         return table.all(ids).stream().collect(Collectors.toMap(Enrolment::id, Enrolment::firm));
     }

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /**
- * Whose an enrolment is that people or the rules have decided: it stays, whatever becomes of the firm. One that the rules did not let in gives way to
- * the next answer, and one of a firm that was named by mistake goes with it.
+ * Reads from the audit log the firm of each decided enrolment, whose row must never disappear. There are two exceptions: a
+ * rejection by the rules is replaced by the next verdict, and the enrolment of a firm named by mistake is deleted with it.
  */
 final class FirmsThatStay implements Reading {
 
@@ -37,7 +37,7 @@ final class FirmsThatStay implements Reading {
                 : Comparison.UNTOLD;
     }
 
-    /** Nothing is told of those that went with their firm. */
+    /** Skips the enrolments that were deleted with their firm. */
     @Override
     public String called(String stream, String field, String event, Map<String, @Nullable Object> data) {
         return leftOut.computeIfAbsent(stream, this::leftOut).contains(String.valueOf(data.get("enrolment")))

@@ -6,7 +6,7 @@ import org.hito.organisation.register.ChainLink;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An actor that an import added to an initiative.
+ * A participant that an import added to an initiative.
  *
  * @param since when its row was last written
  */

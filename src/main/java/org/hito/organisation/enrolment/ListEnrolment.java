@@ -30,7 +30,7 @@ public class ListEnrolment {
     /** The most organisations that one list can add. */
     public static final int MAX_ORGANISATIONS = 1_000;
 
-    /** The type of the import's items. An item's record is the row of the actor. */
+    /** The type of the import's items. An item's record is the participant's row. */
     public static final String ITEM_TYPE = "participation";
 
     /**
@@ -135,7 +135,7 @@ public class ListEnrolment {
                 .toList();
     }
 
-    /** The organisations that are actors of the initiative, with any status. */
+    /** The organisations in the initiative's participant register, with any status. */
     public Set<UUID> listed(UUID initiative) {
         return actors(initiative).keySet();
     }

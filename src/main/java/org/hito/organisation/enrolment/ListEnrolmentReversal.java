@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Undoes {@link ListEnrolment#add}. A new actor leaves the initiative, and an earlier one returns to its former status. */
+/** Undoes {@link ListEnrolment#add}. A new participant leaves the initiative, and an earlier one returns to its former status. */
 @Component
 class ListEnrolmentReversal implements ImportReversal {
 

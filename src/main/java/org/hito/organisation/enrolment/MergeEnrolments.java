@@ -14,7 +14,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** One firm takes part once in an initiative and in two at most (Q38), also when it was registered twice. */
+/** Reconciles enrolments when duplicate firms are merged. A firm participates once per initiative, and in at most two (Q38). */
 @Component
 public class MergeEnrolments {
 
@@ -40,7 +40,7 @@ public class MergeEnrolments {
         this.clock = clock;
     }
 
-    /** The initiatives among which the primary identity of both as one has to be declared; empty if nothing is missing. */
+    /** The initiatives among which the merged firm must declare its primary one. Empty if no declaration is needed. */
     public List<UUID> identities(UUID one, UUID other) {
         return identities(one, other, initiatives(Stream.concat(living(one).stream(), living(other).stream())));
     }
@@ -54,10 +54,10 @@ public class MergeEnrolments {
     }
 
     /**
-     * Of two in the same initiative one goes: the one that is decided stays, or else that of the survivor.
+     * Of two enrolments in the same initiative, keeps the decided one, or else the survivor's.
      *
-     * @param primary the initiative that both as one identify with, where it was not declared yet
-     * @throws StateMoved with more than two initiatives, or two and no identity
+     * @param primary the merged firm's primary initiative, if none was declared yet
+     * @throws StateMoved with more than two initiatives, or two and no primary one
      */
     @Transactional(propagation = Propagation.MANDATORY)
     public void beforeMerge(UUID merged, UUID survivor, @Nullable UUID primary) {

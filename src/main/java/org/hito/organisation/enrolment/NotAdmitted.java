@@ -7,7 +7,10 @@ import org.springframework.context.MessageSourceResolvable;
 import org.springframework.context.support.DefaultMessageSourceResolvable;
 import org.springframework.http.HttpStatus;
 
-/** Something that is for participants was to go to a firm that is none; it is told what speaks against it, or would complete it. */
+/**
+ * Thrown if something reserved for participants is requested for a firm that is not one. It lists the failed rules or
+ * missing data.
+ */
 public class NotAdmitted extends ProblemException {
 
     private final transient List<String> reasons;
@@ -17,7 +20,7 @@ public class NotAdmitted extends ProblemException {
         this.reasons = reasons;
     }
 
-    /** The sentences of all of them, one behind the other. */
+    /** Joins the messages of all reasons. */
     private static MessageSourceResolvable said(List<String> reasons) {
         return reasons.stream()
                 .<MessageSourceResolvable>map(it -> new DefaultMessageSourceResolvable(Eligibility.messageKey(it)))

@@ -22,9 +22,9 @@ import org.springframework.stereotype.Component;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Whatever an initiative has for firms that take part in it asks here: free services, networks, anchor firms, the way abroad. What
- * is not known yet keeps a firm out as well as what speaks against it. One that nobody has named is held against the same rules:
- * a free service goes to it if they would admit it, and makes it no participant.
+ * Checks whether a firm may use what an initiative offers its participants: free services, networks, anchor firms and export
+ * support. Missing data exclude a firm just as a failed rule does. A firm that was never named is checked against the same
+ * rules: if it passes, it may get a free service without becoming a participant.
  */
 @Component
 public class Participation {
@@ -55,7 +55,7 @@ public class Participation {
                 .toList();
     }
 
-    /** The same to choose from in a form. */
+    /** The same firms as form options. */
     public List<FormOption> options(UUID initiative) {
         return firms(initiative).stream()
                 .map(it ->
@@ -64,7 +64,7 @@ public class Participation {
                 .toList();
     }
 
-    /** Those of the firms that the rules do not admit, or not yet. */
+    /** The given firms that the rules do not admit, or not yet. */
     public Set<UUID> outside(UUID initiative, Collection<UUID> firms) {
         Map<UUID, Enrolment> known = enrolments.last(initiative);
         Rules rules = rules(initiative, firms);
@@ -75,7 +75,7 @@ public class Participation {
         return outside;
     }
 
-    /** Each is read once a firm needs it, and then for all. */
+    /** Each value is loaded lazily, once for all firms. */
     private record Rules(
             Supplier<EligibilityRules.Current> current, Supplier<Map<UUID, AdmissionTable.Elsewhere>> elsewhere) {}
 
@@ -85,7 +85,7 @@ public class Participation {
                 SingletonSupplier.of(() -> table.elsewhere(initiative, List.copyOf(firms))));
     }
 
-    /** @throws NotAdmitted with what speaks against the firm, or would complete it */
+    /** @throws NotAdmitted with the failed rules or missing data */
     public void mustTakePart(UUID initiative, UUID firm) {
         Organisation named = organisations.known(firm);
         against(
@@ -97,14 +97,17 @@ public class Participation {
                 });
     }
 
-    /** @param named as a form has them; what is no firm is for the form to refuse */
+    /** @param named the ids from a form; the form itself rejects those that are not firms */
     public void mustTakePart(UUID initiative, Stream<String> named) {
         Set<UUID> ids = new HashSet<>();
         named.map(Ids::find).flatMap(Optional::stream).forEach(ids::add);
         organisations.firms(ids).forEach(it -> mustTakePart(initiative, it.id()));
     }
 
-    /** Codes of the rules, of which there may be none where the director declined; nothing if they admit the firm. */
+    /**
+     * The codes of the rules that the firm fails, or empty if it is admitted. The list may be empty if the director declined
+     * the firm.
+     */
     private Optional<List<String>> against(Rules rules, Organisation firm, @Nullable Enrolment last) {
         if (last != null && !Admission.asked(last)) {
             return last.living() ? Optional.empty() : Optional.of(last.reasons());

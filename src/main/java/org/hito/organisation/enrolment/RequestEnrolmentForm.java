@@ -3,5 +3,5 @@ package org.hito.organisation.enrolment;
 import org.hito.organisation.register.ChainLink;
 import org.jspecify.annotations.Nullable;
 
-/** A firm as it is proposed. */
+/** The form that proposes a firm for an initiative. */
 public record RequestEnrolmentForm(String taxId, ChainLink chainLink, @Nullable String why) {}

@@ -12,7 +12,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Whoever proposed a firm reads in the inbox what was decided and why, unless they decided it or have left the team. */
+/**
+ * Notifies the person who proposed a firm of the decision and its reason in the task list, unless they decided it or have
+ * left the team.
+ */
 @Component
 class TellProposer {
 

@@ -1,6 +1,6 @@
 /**
- * Firms that take part in an initiative: proposed, held against the rules of the region, decided by the director, with one
- * declared identity where they take part in two (Q33, Q38). This package owns the model {@code firm-enrolment} and its table.
+ * The enrolment of firms in an initiative: proposal, the region's eligibility rules, the director's decision, and the
+ * primary identity of a firm that is in two (Q33, Q38). This package owns the model {@code firm-enrolment} and its table.
  */
 @NamedInterface("enrolment")
 @NullMarked

@@ -10,7 +10,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Pairs of organisations that may be one. */
+/** Finds pairs of organisations that may be duplicates. */
 @Component
 public class Duplicates {
 
@@ -31,12 +31,12 @@ public class Duplicates {
     }
 
     /**
-     * @param one that is proposed to be kept: the one with a tax id or, where both have one or neither, with more records
-     * @param likeness of the names, from 0 to 1
+     * @param one the proposed survivor: the one with a tax id or, if both or neither have one, with more records
+     * @param likeness the similarity of the names, from 0 to 1
      */
     public record Pair(UUID one, String oneName, UUID other, String otherName, double likeness) {}
 
-    /** @param waiting how many of all organisations are still to be compared */
+    /** @param waiting how many organisations are not compared yet */
     public record Progress(long waiting, long all) {
 
         public int percent() {
@@ -44,7 +44,7 @@ public class Duplicates {
         }
     }
 
-    /** Compares some of those that wait, as many as a reader may wait for. */
+    /** Compares one batch of the waiting organisations, small enough for a page request. */
     @Transactional
     public Progress compareSome() {
         organisations.mustBeKept();
@@ -58,7 +58,7 @@ public class Duplicates {
                 .single();
     }
 
-    /** The likest first, the first hundred of all there are. */
+    /** Compares all waiting organisations and returns the hundred most similar pairs. */
     public List<Pair> all() {
         organisations.mustBeKept();
         int compared;
@@ -80,8 +80,8 @@ public class Duplicates {
     }
 
     /**
-     * Names that are equal but for the legal form, and for those without a tax id names that are nearly equal; the likest
-     * first, the first hundred of those that are compared.
+     * The hundred most similar pairs found so far: names that differ only in their legal form, and nearly equal names of
+     * organisations without a tax id.
      */
     public List<Pair> pairs() {
         organisations.mustBeKept();

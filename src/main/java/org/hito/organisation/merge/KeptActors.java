@@ -6,7 +6,7 @@ import org.hito.organisation.register.ServiceHistory;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** What keeps an organisation among the actors of an initiative when no form names it. */
+/** Checks whether other records keep an organisation in an initiative when no form names it, and removes it otherwise. */
 @Component
 public class KeptActors {
 
@@ -20,7 +20,7 @@ public class KeptActors {
         this.contributions = contributions;
     }
 
-    /** A commitment, money, a service that it was given or is to be given, or somebody who proposed it. */
+    /** Whether it has a commitment, a contribution, a delivered or planned service, or an enrolment proposal there. */
     public boolean in(UUID initiative, UUID organisation) {
         return jdbc.sql(
                         """
@@ -41,7 +41,10 @@ public class KeptActors {
                 .single();
     }
 
-    /** Takes it off the actors; what the rules said of it goes too, so that they are asked again if it is named again. Dropped commitments stay on record. */
+    /**
+     * Removes it from the participants, with its verdicts, so that the rules run again if it is named again. Dropped
+     * commitments stay on record.
+     */
     public boolean leave(UUID initiative, UUID organisation) {
         for (String rest : new String[] {
             "DELETE FROM enrolment WHERE initiative = :initiative AND organisation = :organisation",

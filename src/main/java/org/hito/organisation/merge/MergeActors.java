@@ -17,7 +17,7 @@ import org.springframework.dao.DuplicateKeyException;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Makes one organisation of two. What was recorded about either stays, and what pointed to the one that goes leads to the other. */
+/** Merges two organisations. The records of both stay, and references to the merged one lead to the survivor. */
 @Component
 public class MergeActors {
 
@@ -34,8 +34,8 @@ public class MergeActors {
     }
 
     /**
-     * @param taken what the survivor takes over from the other one
-     * @param primary the initiative that both as one identify with, where they take part in two and none was declared
+     * @param taken the fields that the survivor takes from the other one
+     * @param primary the primary initiative, if together they participate in two and none was declared
      */
     @Transactional
     public Organisation execute(

@@ -7,7 +7,7 @@ import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.Organisation;
 import org.jspecify.annotations.Nullable;
 
-/** What is known of an organisation, each to be taken from one of two. */
+/** The fields whose value is chosen from one of two organisations in a merge. */
 public enum MergeField {
     NAME("name", Organisation::name),
     TAX_ID("taxId", Organisation::taxId),
@@ -26,22 +26,22 @@ public enum MergeField {
         this.value = value;
     }
 
-    /** As the form {@code register-actor} calls it. */
+    /** The field's key in the form {@code register-actor}. */
     public String key() {
         return key;
     }
 
-    /** Null for what is not known. */
+    /** Null if the value is unknown. */
     public @Nullable Object of(Organisation organisation) {
         return value.apply(organisation);
     }
 
-    /** Is there something to choose? */
+    /** Whether the two organisations have different values. */
     public boolean differs(Organisation one, Organisation other) {
         return !Objects.equals(of(one), of(other));
     }
 
-    /** The survivor with what is taken from the other one; what only the other one knows is taken anyway. */
+    /** The survivor with the chosen fields of the other one. Values that only the other one has are always taken. */
     static Organisation merged(Organisation survivor, Organisation other, Set<MergeField> taken) {
         Function<MergeField, Organisation> from =
                 field -> taken.contains(field) || field.of(survivor) == null ? other : survivor;

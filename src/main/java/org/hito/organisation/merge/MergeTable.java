@@ -10,7 +10,7 @@ import org.hito.audit.record.RecordTypes;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** What points to an organisation, and leads to the survivor after a merge. */
+/** The SQL that redirects references to an organisation to its survivor in a merge. */
 @Component
 class MergeTable {
 
@@ -22,7 +22,7 @@ class MergeTable {
         this.types = types;
     }
 
-    /** Two merges of the same organisations wait for each other, whichever is named first. */
+    /** Locks both rows in id order, so that concurrent merges of the same organisations cannot deadlock. */
     void lock(UUID one, UUID other) {
         jdbc.sql("SELECT id FROM organisation WHERE id = ANY (?) ORDER BY id FOR UPDATE")
                 .param(new UUID[] {one, other})
@@ -30,7 +30,7 @@ class MergeTable {
                 .list();
     }
 
-    /** Everything that points to the merged one leads to the survivor; how many rows of each table. */
+    /** Redirects all references to the survivor, and returns the number of rows by table. */
     Map<String, Integer> move(UUID merged, UUID survivor) {
         fold(merged, survivor);
         Map<String, Integer> moved = new LinkedHashMap<>();
@@ -67,7 +67,7 @@ class MergeTable {
                 .toList();
     }
 
-    /** Where both are actors of an initiative they become one, which knows and has committed to what either did. */
+    /** If both are participants of the same initiative, combines them into one with the data and commitments of both. */
     private void fold(UUID merged, UUID survivor) {
         String both =
                 """
@@ -93,7 +93,7 @@ class MergeTable {
         }
     }
 
-    /** Initiatives in which the organisation is an actor. */
+    /** The initiatives in which the organisation is a participant. */
     List<UUID> initiatives(UUID organisation) {
         return jdbc.sql("SELECT DISTINCT initiative FROM actor WHERE organisation = ? ORDER BY initiative")
                 .param(organisation)
@@ -101,7 +101,7 @@ class MergeTable {
                 .list();
     }
 
-    /** What each initiative calls it in which it is an actor. */
+    /** The organisation's name in each of its initiatives. */
     Map<UUID, String> called(UUID organisation) {
         Map<UUID, String> names = new HashMap<>();
         jdbc.sql("SELECT initiative, name FROM actor WHERE organisation = ?")

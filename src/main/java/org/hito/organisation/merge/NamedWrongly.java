@@ -15,18 +15,19 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * An organisation that a form named wrongly. Where the register knows it by that form alone, it gets its right name, and all that it
- * committed to and gave stays with it; otherwise another one was meant, and it leaves the initiative if nothing else keeps it there.
+ * Corrects an organisation's name that a form gave wrongly. If only that form knows the organisation, it is renamed and
+ * keeps its commitments and contributions. Otherwise another organisation was meant, and this one leaves the initiative
+ * unless other records keep it there.
  */
 @Component
 public class NamedWrongly {
 
     /**
-     * A name that a form no longer gives.
+     * A name that was removed from a form.
      *
-     * @param now what stands in its place, or null
+     * @param now the name that replaces it, or null
      * @param first whether no other form named it earlier
-     * @param elsewhere whether another form goes on naming it
+     * @param elsewhere whether another form still names it
      */
     public record Name(String was, @Nullable String now, boolean first, boolean elsewhere) {}
 
@@ -74,7 +75,7 @@ public class NamedWrongly {
         }
     }
 
-    /** The organisation of the register that would take the place of the one that was named, with all that this one gave and got. */
+    /** The registered organisation that would replace the wrongly named one and take over its contributions and services. */
     public Optional<String> joins(UUID initiative, Name name) {
         Optional<UUID> wrong = register.meant(initiative, name.was());
         Optional<UUID> right = name.now() == null ? Optional.empty() : register.meant(initiative, name.now());

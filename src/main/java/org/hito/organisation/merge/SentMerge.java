@@ -9,12 +9,13 @@ import org.hito.command.ExtraKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which organisation goes into the one of the path.
+ * The request to merge another organisation into the one in the path.
  *
- * @param other the one that goes
- * @param take keys of the form {@code register-actor} that are taken over from it; what only it knows is taken anyway
- * @param primaryInitiative the one that both as one identify with, asked where they take part in two and declared none (Q38)
- * @param others keys that have no place in it
+ * @param other the organisation that is merged away
+ * @param take the keys of the form {@code register-actor} whose values are taken from it; values that only it has are always
+ *     taken
+ * @param primaryInitiative required if together they participate in two initiatives and declared no primary one (Q38)
+ * @param others unknown keys
  */
 public record SentMerge(
         @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String other,

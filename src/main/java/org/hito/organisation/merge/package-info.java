@@ -1,6 +1,6 @@
 /**
- * Organisations that are registered twice: found by their names, compared side by side, and made one without losing anything.
- * The one that goes stays as a record that leads to the other.
+ * Finds duplicate organisations by name, compares them side by side and merges them without losing data. The merged one
+ * stays as a record that points to the survivor.
  */
 @NamedInterface("merge")
 @NullMarked

@@ -13,7 +13,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Takes an organisation off the actors of an initiative when its only part there was a mistaken pledge. */
+/** Removes an organisation from an initiative's participants when it was there only for a mistaken pledge. */
 @Component
 public class FormerContributors {
 

@@ -48,7 +48,7 @@ class ImportedOrganisationUses implements ActorUses {
                 .list();
     }
 
-    /** A row that names no initiative counts if it is not older than the actor. */
+    /** A row that names no initiative counts if it is not older than the participant. */
     @Override
     public Set<UUID> used(List<ImportedActor> actors, Set<UUID> removed) {
         Stream<String> conditions = Stream.concat(

@@ -45,7 +45,7 @@ class OrganisationRows {
                 .list();
     }
 
-    /** The initiatives in which it is an actor or was proposed. */
+    /** The initiatives in which it is a participant or was proposed. */
     List<UUID> initiatives(UUID id) {
         return jdbc.sql(
                         """

@@ -16,7 +16,7 @@ public interface OrganisationUses {
 
     /**
      * @param terms the ids and all names of the organisation
-     * @param initiatives those in which it is an actor. The current user is in their teams
+     * @param initiatives those in which it is a participant. The current user is in their teams
      */
     List<Dependent> of(UUID organisation, String[] terms, UUID[] initiatives);
 }

@@ -13,21 +13,21 @@ import org.jspecify.annotations.Nullable;
  */
 public interface AboutOrganisation {
 
-    /** What the page answers at a glance, in this order. */
+    /** The topics of the page's summary, in display order. */
     enum Topic {
         NEEDS,
         GOT,
         GAVE,
         SOLD,
-        /** With whom it works. */
+        /** Its partners. */
         TOGETHER
     }
 
     /**
-     * @param title in the reader's language, like all words here
-     * @param told in one line, for who reads no further, or null
-     * @param figures what stands of it at the top of the page, the most telling first
-     * @param others with whom it has to do in this, each as often as it is so
+     * @param title in the reader's language, like all texts here
+     * @param told a one-line summary, or null
+     * @param figures the numbers for the top of the page, most important first
+     * @param others the related organisations, once for each relation
      */
     @Schema(name = "SectionAboutOrganisation")
     record Section(
@@ -43,12 +43,12 @@ public interface AboutOrganisation {
         }
     }
 
-    /** @param number as people read it */
+    /** @param number formatted for display */
     record Figure(String number, String label) {}
 
     /**
-     * @param status constant with a text {@code status.<CONSTANT>}, or null
-     * @param path where it leads, or null
+     * @param status a constant with the text {@code status.<CONSTANT>}, or null
+     * @param path the linked page, or null
      * @param day when it happened, or null
      */
     @Schema(name = "LineAboutOrganisation")
@@ -64,10 +64,10 @@ public interface AboutOrganisation {
         }
     }
 
-    /** @param organisation its id, or null where only its name is known */
+    /** @param organisation its id, or null if only its name is known */
     record Other(@Nullable UUID organisation, String name) {}
 
-    /** For whoever reads the register, of what that reader may see; nothing where there is nothing to say. */
+    /** The section for a reader of the directory, limited to what that reader may see. Empty if there is nothing to show. */
     default Optional<Section> about(Organisation organisation) {
         return Optional.empty();
     }
@@ -95,14 +95,14 @@ public interface AboutOrganisation {
                 .toList();
     }
 
-    /** What whoever works with it should know before anything else, each in a sentence. */
+    /** Warnings to read before working with the organisation, one sentence each. */
     default List<String> signs(Organisation organisation) {
         return List.of();
     }
 
     /**
-     * For a person of that organisation, who signs in to see its own things and nothing else: paths lead to pages that are open to
-     * them. Called for its own organisation only; nothing, unless a module says what it tells.
+     * The section for the organisation's own users, who see only its data. Its paths must lead to pages that are open to
+     * them. It is called only for their own organisation, and is empty by default.
      */
     default Optional<Section> toItself(Organisation organisation) {
         return Optional.empty();

@@ -3,9 +3,9 @@ package org.hito.organisation.register;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a form tells about an organisation; what it does not tell is null and leaves the register as it is.
+ * The data that a form gives about an organisation. A null value leaves the register unchanged.
  *
- * @param anchor large firm that pulls small ones along (Q34)
+ * @param anchor whether it is an anchor firm, a large firm that helps small ones grow (Q34)
  */
 public record ActorFacts(
         String name,
@@ -18,7 +18,7 @@ public record ActorFacts(
         @Nullable String whyKey,
         @Nullable Boolean constituted) {
 
-    /** The same of whoever has this name. */
+    /** A copy with another name. */
     ActorFacts under(String other) {
         return new ActorFacts(other, kind, chainLink, size, anchor, municipality, contact, whyKey, constituted);
     }

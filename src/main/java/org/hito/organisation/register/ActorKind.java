@@ -1,6 +1,6 @@
 package org.hito.organisation.register;
 
-/** What an organisation is (Q2, Q6). */
+/** The type of an organisation (Q2, Q6). */
 public enum ActorKind {
     FIRM(KindGroup.FIRMS),
     PUBLIC_NATIONAL(KindGroup.PUBLIC),

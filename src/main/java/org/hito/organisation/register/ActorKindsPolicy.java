@@ -6,11 +6,11 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** An initiative brings firms, public bodies, academia and support institutions together (Q2). Nothing stops without. */
+/** Checks that an initiative includes firms, public bodies, academia and support institutions (Q2). A gap blocks nothing. */
 public final class ActorKindsPolicy {
 
     /**
-     * @param missing groups that nobody in the register belongs to
+     * @param missing the groups that have no participant
      * @param reasons a message key for each missing group
      */
     public record Verdict(List<KindGroup> missing, List<String> reasons) {

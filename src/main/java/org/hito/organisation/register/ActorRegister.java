@@ -19,13 +19,13 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * The actors of an initiative, each the part of an organisation in it. What a form tells is merged by name, and every change is
- * on record.
+ * The register of an initiative's participants. It merges the data from forms by name, and writes every change to the audit
+ * log.
  */
 @Component
 public class ActorRegister {
 
-    /** Nobody has said whether it is a firm, and so no rule was asked. */
+    /** It is not known whether the organisation is a firm, so no rule was evaluated. */
     public static final String KIND_UNKNOWN = "KIND_UNKNOWN";
 
     private final ActorStore store;
@@ -47,7 +47,7 @@ public class ActorRegister {
         this.events = events;
     }
 
-    /** Registers organisations that are to take part, or tells more about those that are there. */
+    /** Registers organisations as participants, or updates the data of existing ones. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void tell(UUID initiative, Collection<ActorFacts> facts) {
         Known known = locked(initiative);
@@ -57,7 +57,7 @@ public class ActorRegister {
                 facts.stream().map(told -> merge(initiative, known, told)).toList());
     }
 
-    /** The same of organisations that give something and take no part by that. */
+    /** The same for contributors, which do not become participants by contributing. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void contributors(UUID initiative, Collection<ActorFacts> facts) {
         Known known = locked(initiative);
@@ -78,7 +78,7 @@ public class ActorRegister {
                         .toList()));
     }
 
-    /** The commitments as they stand now; those that are no longer named are dropped. */
+    /** Replaces the initiative's commitments. Those that are no longer listed are dropped. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void commitments(UUID initiative, Collection<Commitment> commitments) {
         Known known = locked(initiative);
@@ -114,13 +114,13 @@ public class ActorRegister {
     }
 
     /**
-     * An organisation as it takes part in an initiative.
+     * An organisation's participation in an initiative.
      *
-     * @param organisation its id in the register of the community
+     * @param organisation its id in the community's directory
      */
     public record Part(UUID organisation, @Nullable ActorKind kind) {}
 
-    /** The actors that a form names, by that name; those that are not there yet are registered. */
+    /** The participants that a form names, by name. New ones are registered. */
     @Transactional(propagation = Propagation.MANDATORY)
     public Map<String, Part> parts(UUID initiative, Collection<String> names) {
         if (names.isEmpty()) {
@@ -136,14 +136,14 @@ public class ActorRegister {
         return parts;
     }
 
-    /** The organisation that a name means in an initiative, by today's name or an earlier one; nobody is registered by asking. */
+    /** Resolves a current or former name to an organisation within an initiative. Registers nothing. */
     public Optional<UUID> meant(UUID initiative, String name) {
         Known known = known(initiative);
         String called = organisations.withTaxId(name).orElse(name);
         return known.named(called).map(it -> known.organisations.get(it.id())).or(() -> organisations.meant(called));
     }
 
-    /** A firm of the community takes part with this place in the chain. */
+    /** Adds a firm of the directory as a participant with this chain link. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void enrol(UUID initiative, Organisation firm, ChainLink link) {
         Known known = locked(initiative);
@@ -155,8 +155,8 @@ public class ActorRegister {
     }
 
     /**
-     * Adds registered organisations that are to take part. The eligibility rules decide about the firms. The data of
-     * those that are actors already does not change.
+     * Adds registered organisations as participants. The eligibility rules decide about the firms. The data of existing
+     * participants do not change.
      */
     @Transactional(propagation = Propagation.MANDATORY)
     public void add(UUID initiative, List<Organisation> joining, Function<Organisation, @Nullable ChainLink> link) {
@@ -192,7 +192,7 @@ public class ActorRegister {
         return new ActorFacts(it.name(), it.kind(), link, it.size(), it.anchor(), it.municipality(), null, null, null);
     }
 
-    /** All actors of an initiative, by name. */
+    /** All organisations in an initiative's register, by name. */
     public List<RegisteredActor> of(UUID initiative) {
         var commitments = store.commitments(initiative).keySet();
         Map<UUID, ActorStore.Part> parts = store.parts(initiative);
@@ -239,7 +239,7 @@ public class ActorRegister {
         return known;
     }
 
-    /** The actors that a form finds, and the register of organisations, which is locked once a form and only if it is changed. */
+    /** The participants loaded for one form. It locks the directory at most once, and only before changing it. */
     private final class Known {
 
         private final Map<String, ClusterActor> actors = new HashMap<>();
@@ -252,7 +252,7 @@ public class ActorRegister {
             this.initiative = initiative;
         }
 
-        /** By an earlier name only where nobody has that name today. */
+        /** Matches a former name only if no participant has that name today. */
         Optional<ClusterActor> named(String name) {
             String key = ClusterActor.normalised(name);
             ClusterActor there = actors.get(key);
@@ -275,7 +275,7 @@ public class ActorRegister {
             return ActorRegister.this.organisations.named(facts, initiative);
         }
 
-        /** The actor under which the organisation is there, by another name: it was merged. */
+        /** The organisation's participant, which may have another name after a merge. */
         Optional<ClusterActor> of(UUID organisation) {
             return actors.values().stream()
                     .filter(it -> organisation.equals(organisations.get(it.id())))
@@ -287,7 +287,7 @@ public class ActorRegister {
         ActorFacts typed = organisations.withTaxId(told.name()).map(told::under).orElse(told);
         ClusterActor there = known.named(typed.name()).orElse(null);
         UUID organisation = there == null ? known.organisation(typed) : null;
-        // it is called as the register calls it, however it was typed
+        // Use the directory's name, however it was typed.
         ActorFacts facts = organisation == null ? typed : typed.under(organisations.name(organisation));
         String key = ClusterActor.normalised(facts.name());
         ClusterActor before =
@@ -300,7 +300,8 @@ public class ActorRegister {
             known.organisations.put(after.id(), registered);
             identified(initiative, registered, after);
         } else if ((changed(initiative, before, after) || facts.constituted() != null) && organisation == null) {
-            // Legal constitution is stored on the organisation only, so it can be new while the actor is unchanged.
+            // Legal constitution is stored on the organisation only, so it can be new while the participant is
+            // unchanged.
             known.organisation(facts.under(after.name()));
         }
         return after;

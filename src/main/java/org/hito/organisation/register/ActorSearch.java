@@ -10,7 +10,7 @@ import org.hito.platform.SearchWords;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Finds actors by words of their name. */
+/** Searches participants by name. */
 @Component
 public class ActorSearch {
 
@@ -18,7 +18,7 @@ public class ActorSearch {
 
     private static final int FEW = 500;
 
-    /** Whether the reader sees one is asked in their order, until there are enough. */
+    /** Visibility is checked in sort order, until there are enough results. */
     private static final String FOUND =
             """
             SELECT a.id, a.initiative, a.name FROM (SELECT * FROM actor WHERE %1$s AND %2$s AND name_key LIKE ALL (:words) ORDER BY %3$s %5$s) a
@@ -26,15 +26,15 @@ public class ActorSearch {
             ORDER BY %3$s LIMIT :limit
             """;
 
-    /** All that fit are gathered and put in order. */
+    /** Makes PostgreSQL collect all matches and then sort them. */
     private static final String GATHERED = "OFFSET 0";
 
-    /** Expecting to stop early, PostgreSQL goes along the index of names instead of putting tens of thousands in order. */
+    /** Makes PostgreSQL expect an early stop, so that it scans the name index instead of sorting tens of thousands of rows. */
     private static final String ONE_BY_ONE = "LIMIT (SELECT NULL::int)";
 
     private static final String BY_NAME = "name_key, id";
 
-    /** Letter by letter, whatever the order of names in the language of the database. */
+    /** A prefix match by character, independent of the database's collation. */
     private static final String BEGINS = "name_key ~>=~ :begin AND name_key ~<~ (:begin || chr(1114111))";
 
     private final JdbcClient jdbc;
@@ -46,8 +46,8 @@ public class ActorSearch {
     }
 
     /**
-     * Actors of initiatives that the acting person sees, by name, those first that begin with the text. Where many have the words, those are
-     * looked at first, and the others only for what room is left.
+     * Searches the participants of initiatives that the current user sees, sorted by name, with prefix matches first. If
+     * there are many matches, the prefix matches are read first and the others only fill the remaining space.
      */
     public List<Found> find(String text, int limit) {
         UUID[] few = few(SearchWords.telling(text));
@@ -76,7 +76,7 @@ public class ActorSearch {
                 .list();
     }
 
-    /** Those with all of these words, and one more than a few where there are more. */
+    /** The ids that match all search terms, limited to {@code FEW} + 1. */
     private UUID[] few(List<String> words) {
         return jdbc.sql(words.stream()
                         .map(it -> " AND " + SearchWords.against("name_key", it) + " LIKE ?")

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Rows of the register. What is dropped stays in the table with its day, and leaves the lists. */
+/** SQL access to an initiative's participants and commitments. A dropped commitment stays in the table, but is not listed. */
 @Component
 class ActorStore {
 
@@ -23,7 +23,7 @@ class ActorStore {
         this.jdbc = jdbc;
     }
 
-    /** Lets two steps of the same initiative change its register one after the other. */
+    /** Serialises changes to one initiative's register. */
     void lock(UUID initiative) {
         jdbc.sql("SELECT pg_advisory_xact_lock(hashtextextended('actor:' || ?, 0))::text")
                 .param(initiative.toString())
@@ -42,7 +42,7 @@ class ActorStore {
                 .list();
     }
 
-    /** Names of those that are firms, as the initiative knows, or else the register of the community. */
+    /** The names of the participants that are firms, according to the initiative or else the directory. */
     List<String> firms(UUID initiative) {
         return jdbc.sql(
                         """
@@ -57,12 +57,15 @@ class ActorStore {
     /**
      * A name of a firm.
      *
-     * @param living its id
+     * @param living the firm's current id
      * @param known the id of the organisation that had the name, which may have been merged into it
      */
     record FirmName(UUID living, UUID known, String name) {}
 
-    /** All names of these firms: earlier ones, those of merged organisations, those of the register of the community, and that of the initiative last. */
+    /**
+     * All names of the initiative's firms: former names, those of merged organisations, those in the directory, and last the
+     * name in the initiative.
+     */
     List<FirmName> firmNames(UUID initiative) {
         return jdbc.sql(
                         """
@@ -81,7 +84,7 @@ class ActorStore {
                 .list();
     }
 
-    /** What the actors are in the register of the community, by their ids. */
+    /** The organisation ids by participant id. */
     Map<UUID, UUID> organisations(UUID initiative) {
         return jdbc
                 .sql("SELECT id, organisation FROM actor WHERE initiative = ?")
@@ -92,7 +95,7 @@ class ActorStore {
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    /** What an actor is to its initiative, which enrolments tell of firms. */
+    /** A participant's status in its initiative. For a firm, it follows from the enrolment. */
     record Part(UUID actor, UUID organisation, Standing standing, List<String> reasons) {}
 
     Map<UUID, Part> parts(UUID initiative) {
@@ -111,7 +114,7 @@ class ActorStore {
                 .update();
     }
 
-    /** One that gives something, until it joins. */
+    /** Inserts the organisation as a contributor, until it joins. */
     void insert(UUID initiative, UUID organisation, String key, ClusterActor actor) {
         jdbc.sql(
                         """
@@ -151,7 +154,7 @@ class ActorStore {
                 .update();
     }
 
-    /** An organisation as plain values, as the trail takes them: without people. */
+    /** The participant's values for the audit log, without personal data. */
     static Map<String, @Nullable Object> told(ClusterActor actor) {
         Map<String, @Nullable Object> told = facts(actor);
         told.remove("contact");
@@ -186,7 +189,7 @@ class ActorStore {
         return found;
     }
 
-    /** Its id. */
+    /** Adds a commitment and returns its id. */
     UUID add(UUID initiative, UUID actor, Commitment commitment) {
         UUID id = UUID.randomUUID();
         jdbc.sql(

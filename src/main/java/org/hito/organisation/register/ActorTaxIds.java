@@ -15,7 +15,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Validates and registers the tax ids that a form gives for its actors. A registered tax id takes precedence over the name. */
+/**
+ * Validates and registers the tax ids that a form gives for its participants. A registered tax id takes precedence over the
+ * name.
+ */
 @Component
 public class ActorTaxIds {
 
@@ -44,7 +47,7 @@ public class ActorTaxIds {
         return errors;
     }
 
-    /** Forms refer to actors by name, so the name must not lead to an organisation with another tax id. */
+    /** Forms refer to participants by name, so the name must not lead to an organisation with another tax id. */
     private Optional<FieldError> conflict(String name, String typed, Map<String, TaxId> earlier) {
         TaxId taxId = TaxId.read(typed).map(TaxId.Typed::taxId).orElse(null);
         if (taxId == null) {

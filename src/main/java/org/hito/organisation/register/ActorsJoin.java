@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Somebody named organisations that are to take part in an initiative; whether firms do is for the rules of the region. */
+/** Published when organisations are named as participants of an initiative. The region's rules then decide on the firms. */
 public record ActorsJoin(UUID initiative, List<Named> actors) {
 
-    /** @param link null where nobody told it */
+    /** @param link null if it is not known */
     public record Named(UUID organisation, @Nullable ChainLink link) {}
 }

@@ -1,6 +1,6 @@
 package org.hito.organisation.register;
 
-/** Place of a firm in the chain (Q33). */
+/** A firm's place in the cluster's value chain (Q33). */
 public enum ChainLink {
     FINAL_GOODS,
     RAW_MATERIAL,

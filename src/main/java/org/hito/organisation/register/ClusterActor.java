@@ -6,10 +6,10 @@ import org.hito.platform.PlainName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An organisation in the register of an initiative; one for all spellings of its name that differ in case, accents,
- * spaces or punctuation only.
+ * An organisation in an initiative's register. Names that differ only in case, accents, spaces or punctuation are the same
+ * participant.
  *
- * @param kind null until a form tells it
+ * @param kind null until a form gives it
  */
 public record ClusterActor(
         UUID id,
@@ -26,7 +26,7 @@ public record ClusterActor(
         return new ClusterActor(id, facts.name().strip(), null, null, null, false, null, null, null).with(facts);
     }
 
-    /** The same organisation with what a later form tells. */
+    /** A copy updated with the data of a later form. */
     ClusterActor with(ActorFacts facts) {
         return new ClusterActor(
                 id,
@@ -40,12 +40,12 @@ public record ClusterActor(
                 later(facts.whyKey(), whyKey));
     }
 
-    /** As it is told to whoever is not of the team. */
+    /** A copy for readers outside the team. */
     public ClusterActor withoutContact() {
         return new ClusterActor(id, name, kind, chainLink, size, anchor, municipality, null, whyKey);
     }
 
-    /** One spelling for all that differ in case, accents, spaces or punctuation only. */
+    /** Normalises a name by ignoring case, accents, spaces and punctuation. */
     public static String normalised(String name) {
         return PlainName.of(name);
     }

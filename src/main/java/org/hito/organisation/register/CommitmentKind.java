@@ -1,6 +1,6 @@
 package org.hito.organisation.register;
 
-/** What an actor puts in (Q35). */
+/** What a participant commits (Q35). */
 public enum CommitmentKind {
     TIME,
     ACTIVE_PART,

@@ -7,8 +7,8 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * People whom the form of phase I named before contacts were kept with their consent (Ley 1581/2012): they stay readable until
- * somebody erases them. Who may do either is told by the contacts.
+ * The people whom the phase I form named before Hito recorded consent (Ley 1581/2012). They stay readable until they are
+ * erased. The contact package checks who may read or erase them.
  */
 @Component
 public class EarlierContacts {
@@ -23,7 +23,7 @@ public class EarlierContacts {
         return store.earlierContacts(organisation);
     }
 
-    /** In how many initiatives somebody was named. */
+    /** Erases them and returns the number of initiatives in which one was named. */
     @Transactional(propagation = Propagation.MANDATORY)
     public int erase(UUID organisation) {
         return store.eraseEarlierContacts(organisation);

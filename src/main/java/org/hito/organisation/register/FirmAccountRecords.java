@@ -32,12 +32,12 @@ class FirmAccountRecords implements RecordDeclaration {
     }
 
     private List<Comparison> comparisons() {
-        // people are told of as they are today, also on earlier days
+        // People always show their current state, even with an as-of date.
         return PastMoment.read() != null
                 ? List.of()
                 : List.of(
                         firms("SELECT id AS person, organisation FROM person"),
-                        // as pages show it, also of earlier days: only where that is something else
+                        // Also compares the value that pages show, including past ones, if it differs.
                         firms(
                                 """
                                 SELECT p.id AS person, a.organisation FROM person p LEFT JOIN person_access a ON a.person = p.id

@@ -8,7 +8,7 @@ import org.hito.identity.FirmNames;
 import org.hito.platform.TaxId;
 import org.springframework.stereotype.Component;
 
-/** Organisations by tax id or name, for whoever gives them an account. */
+/** Finds organisations by tax id or name when an account is created for a firm. */
 @Component
 class FirmsForAccounts implements FirmNames {
 

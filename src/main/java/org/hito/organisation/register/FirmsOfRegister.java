@@ -8,7 +8,7 @@ import org.hito.initiative.FirmsOfCluster;
 import org.hito.initiative.KnownFirms;
 import org.springframework.stereotype.Component;
 
-/** Firms of a cluster are those that the initiative has in its register. */
+/** Provides a cluster's firms from the initiative's participant register. */
 @Component
 class FirmsOfRegister implements FirmsOfCluster {
 
@@ -23,7 +23,7 @@ class FirmsOfRegister implements FirmsOfCluster {
         return store.firms(initiative);
     }
 
-    /** A firm answers to its former names too; where two had the same name it is today's that counts. */
+    /** Includes former names. If two firms have had the same name, the one that has it today wins. */
     @Override
     public KnownFirms known(UUID initiative) {
         Map<String, UUID> byName = new HashMap<>();

@@ -8,7 +8,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** What organisations were called before. Initiatives call them as the register does, and what was typed goes on meaning them. */
+/**
+ * Stores the former names of organisations. Initiatives use the directory's current name, and names typed earlier still
+ * resolve.
+ */
 @Component
 public class FormerNames {
 
@@ -18,12 +21,12 @@ public class FormerNames {
         this.jdbc = jdbc;
     }
 
-    /** Today's names of the actors of an initiative, by the plain spelling of each name that they had. */
+    /** The current names of an initiative's participants, by each normalised former name. */
     public Map<String, String> now(UUID initiative) {
         return by("a.name", initiative);
     }
 
-    /** The actors of an initiative by the plain spelling of each name that they had. */
+    /** The ids of an initiative's participants, by each normalised former name. */
     Map<String, UUID> actors(UUID initiative) {
         Map<String, UUID> ids = new HashMap<>();
         by("a.id::text", initiative).forEach((name, id) -> ids.put(name, UUID.fromString(id)));
@@ -48,9 +51,9 @@ public class FormerNames {
     }
 
     /**
-     * Keeps the name that an organisation loses.
+     * Stores an organisation's old name.
      *
-     * @return the initiatives that called it so, and call it by the new one now
+     * @return the initiatives that used the old name and now use the new one
      */
     List<UUID> renamed(Organisation before, Organisation after) {
         jdbc.sql(
@@ -63,7 +66,7 @@ public class FormerNames {
         return call(after, before.name());
     }
 
-    /** Whoever called an organisation so calls it by its name now; tells which initiatives did. */
+    /** Renames the participants that have the old name, and returns their initiatives. */
     List<UUID> call(Organisation organisation, String before) {
         return jdbc.sql(
                         """
@@ -87,7 +90,7 @@ public class FormerNames {
                 .update();
     }
 
-    /** Whether the register knows an organisation by the forms of this initiative and by nothing else. */
+    /** Whether the directory knows the organisation only from this initiative's forms. */
     public boolean only(UUID initiative, UUID organisation) {
         @Nullable
         Boolean only = jdbc.sql(

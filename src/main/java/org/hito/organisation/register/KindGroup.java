@@ -2,7 +2,7 @@ package org.hito.organisation.register;
 
 import java.util.List;
 
-/** Kinds of actor taken together, as the method counts them (Q2, Q6). */
+/** The groups of organisation types that the method counts (Q2, Q6). */
 public enum KindGroup {
     FIRMS,
     PUBLIC,

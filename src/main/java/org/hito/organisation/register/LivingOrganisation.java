@@ -1,15 +1,15 @@
 package org.hito.organisation.register;
 
-/** For statements about things that name an organisation which may have been merged into another since. */
+/** Builds SQL that resolves an organisation id to its survivor after any merge. */
 public final class LivingOrganisation {
 
     private LivingOrganisation() {}
 
     /**
-     * A join that gives {@code id} and {@code name} of what has become of it. Each is looked up by itself: in an ordinary join PostgreSQL
-     * reads all organisations of an earlier day, since it cannot tell that their ids are unique.
+     * A join that gives the survivor's {@code id} and {@code name}. It looks up each row separately: with an ordinary join
+     * and an as-of date, PostgreSQL reads all organisations, because it does not know that their ids are unique.
      *
-     * @param column holds the id
+     * @param column the column with the id
      */
     public static String join(String alias, String column) {
         return """

@@ -7,11 +7,11 @@ import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Commitments that stand, each by its id, for whoever follows what becomes of them. */
+/** Reads participants' current commitments with their ids, for modules that track their fulfilment. */
 @Component
 public class MadeCommitments {
 
-    /** @param organisation of whoever made it, in the register of the community */
+    /** @param organisation the directory id of the organisation that made it */
     public record Made(UUID id, UUID initiative, UUID organisation, Commitment commitment) {}
 
     private static final Rows<Made> ROW = Rows.of(Made.class);
@@ -31,7 +31,7 @@ public class MadeCommitments {
         this.jdbc = jdbc;
     }
 
-    /** By the name of who made them. */
+    /** Sorted by the participant's name. */
     public List<Made> of(UUID initiative) {
         return jdbc.sql(SELECT + " WHERE c.initiative = ? AND NOT c.dropped ORDER BY lower(a.name), c.position")
                 .param(initiative)
@@ -39,7 +39,7 @@ public class MadeCommitments {
                 .list();
     }
 
-    /** Those of an organisation, in whatever initiative. */
+    /** The commitments of an organisation in all initiatives. */
     public List<Made> ofOrganisation(UUID organisation) {
         return jdbc.sql(SELECT + " WHERE a.organisation = ? AND NOT c.dropped ORDER BY c.until, c.position")
                 .param(organisation)
@@ -47,7 +47,7 @@ public class MadeCommitments {
                 .list();
     }
 
-    /** Also one that its form names no longer. */
+    /** Also finds a dropped commitment. */
     public Optional<Made> find(UUID id) {
         return jdbc.sql(SELECT + " WHERE c.id = ?").param(id).query(ROW).optional();
     }

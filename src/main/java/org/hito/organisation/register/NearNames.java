@@ -10,12 +10,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Finds among many names the one that is nearly the same as another. A name is held only against those with which it shares one of
- * its rarest words, spelling mistakes aside: thousands that begin alike take no longer than thousands that do not.
+ * Finds the most similar name among many. A name is compared only with those that share one of its rarest words, allowing
+ * for misspellings, so thousands of names with the same beginning do not slow it down.
  */
 final class NearNames {
 
-    /** So many names are held against one, those first that share what fewest do. */
+    /** The maximum number of comparisons per name. Names that share the rarest keys come first. */
     private static final int MOST_COMPARED = 60;
 
     private static final int PLACE_BITS = 24;
@@ -24,7 +24,7 @@ final class NearNames {
     private final List<String> names;
     private final long[][] parts;
 
-    /** Sorted. Each entry holds the hash of a mark and the place of a name, which takes a twentieth of the memory of a map. */
+    /** Sorted. Each entry holds the hash of a key and the index of a name, which takes a twentieth of the memory of a map. */
     private final long[] index;
 
     /** @param names normalised */
@@ -38,7 +38,7 @@ final class NearNames {
                 .toArray();
     }
 
-    /** The bits of the place are zero. */
+    /** The bits reserved for the name's index are zero. */
     private static long hash(String mark) {
         long hash = 0;
         for (int i = 0; i < mark.length(); i++) {
@@ -47,7 +47,7 @@ final class NearNames {
         return hash & ~PLACE;
     }
 
-    /** The names that have the mark, up to one more than are compared. */
+    /** The indexes of the names with this key, up to one more than are compared. */
     private List<Integer> places(String mark) {
         long hash = hash(mark);
         int found = Arrays.binarySearch(index, hash);
@@ -59,9 +59,9 @@ final class NearNames {
     }
 
     /**
-     * The nearest of them.
+     * Returns the most similar name.
      *
-     * @param least from 0 to 1: the share of groups of three letters that both have, as PostgreSQL measures it
+     * @param least the minimum trigram similarity, from 0 to 1, as PostgreSQL measures it
      */
     Optional<String> to(String name, double least) {
         long[] asked = parts(name);
@@ -96,7 +96,10 @@ final class NearNames {
         return candidates;
     }
 
-    /** What two spellings of a name have in common: the sound of each word, of two in a row and of all, and how a word begins. */
+    /**
+     * The keys that two spellings of a name share: the phonetic form of each word, of each pair of adjacent words and of the
+     * whole name, and each word's prefix.
+     */
     private static Set<String> marks(String name) {
         String[] words = name.split(" ");
         List<String> sounds = Arrays.stream(words).map(NearNames::sound).toList();
@@ -109,7 +112,10 @@ final class NearNames {
         return marks;
     }
 
-    /** A word without what is misspelt most often: vowels behind the first letter, doubled letters, h, and letters that sound alike. */
+    /**
+     * A phonetic form that ignores common misspellings: vowels after the first letter, doubled letters, h, and letters that
+     * sound alike.
+     */
     private static String sound(String word) {
         return word.replace('v', 'b')
                 .replace('z', 's')
@@ -119,7 +125,7 @@ final class NearNames {
                 .replaceAll("([a-z])\\1+", "$1");
     }
 
-    /** Groups of three letters, in order, each once; a word has two spaces before it and one behind. */
+    /** The sorted, distinct trigrams. Each word is padded with two spaces before it and one after. */
     private static long[] parts(String name) {
         return Arrays.stream(name.split(" "))
                 .map(it -> "  " + it + " ")

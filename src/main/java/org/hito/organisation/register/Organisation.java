@@ -6,11 +6,11 @@ import org.hito.platform.TaxId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An organisation in the register of the community. What is not known yet is null.
+ * An organisation in the community's directory. Unknown values are null.
  *
- * @param chainLinks places of a firm in the chain (Q33)
- * @param anchor large firm that pulls small ones along (Q34)
- * @param constituted legally constituted, which a firm must be to take part (Q33)
+ * @param chainLinks a firm's places in the value chain (Q33)
+ * @param anchor whether it is an anchor firm, a large firm that helps small ones grow (Q34)
+ * @param constituted whether it is legally constituted, which a firm must be to participate (Q33)
  */
 public record Organisation(
         UUID id,
@@ -28,7 +28,7 @@ public record Organisation(
         return new Organisation(UUID.randomUUID(), name.strip(), null, null, null, List.of(), false, null, null);
     }
 
-    /** The organisation with what the form of an initiative tells; nothing that is known already is overwritten. */
+    /** Fills in unknown values from an initiative's form. Known values are not overwritten. */
     public Organisation learning(ActorFacts facts) {
         return new Organisation(
                 id,

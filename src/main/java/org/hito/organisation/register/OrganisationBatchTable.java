@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** The register of organisations, asked and filled many rows a statement. */
+/** Batch SQL for the directory of organisations: many rows per statement. */
 @Component
 class OrganisationBatchTable {
 
@@ -51,7 +51,7 @@ class OrganisationBatchTable {
                 .list();
     }
 
-    /** Those that have these tax ids, by the digits; one that was merged leads to its survivor. */
+    /** The organisations by the digits of their tax ids. A merged one resolves to its survivor. */
     Map<String, Organisation> numbered(Collection<String> digits) {
         Map<String, Organisation> found = new HashMap<>();
         jdbc.sql(
@@ -114,7 +114,7 @@ class OrganisationBatchTable {
                 .list();
     }
 
-    /** All names of the register by their spelling. */
+    /** All names in the directory, by normalised name. */
     Map<String, String> names() {
         Map<String, String> names = new HashMap<>();
         jdbc.sql("SELECT name_key, name FROM organisation WHERE merged_into IS NULL ORDER BY id")

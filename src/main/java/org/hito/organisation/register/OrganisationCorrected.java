@@ -2,5 +2,5 @@ package org.hito.organisation.register;
 
 import java.util.UUID;
 
-/** Somebody corrected what the register says of an organisation. */
+/** Published when an organisation's directory data are corrected. */
 public record OrganisationCorrected(UUID organisation) {}

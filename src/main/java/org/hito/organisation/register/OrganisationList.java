@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** The register of organisations as a list that is filtered and paged by name. */
+/** Queries the directory of organisations with filters, paged by name. */
 @Component
 class OrganisationList {
 
@@ -65,7 +65,7 @@ class OrganisationList {
                 .orElse(null);
     }
 
-    /** All that are named, for a choice; each is found by one step through the index. */
+    /** The distinct municipalities, for a filter. Each takes one index lookup. */
     List<String> municipalities() {
         return jdbc.sql(
                         """

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Declares organisations in the register of the community, and as actors of an initiative. */
+/** Declares organisations in the community's directory, and as participants of an initiative. */
 @Component
 class OrganisationRecords implements RecordDeclaration {
 
@@ -149,7 +149,7 @@ class OrganisationRecords implements RecordDeclaration {
                         .since(NAME));
     }
 
-    /** Of two that were merged the entry tells both names. */
+    /** The audit entry of a merge contains both names. */
     private static final class Registered implements Reading {
 
         @Override
@@ -171,7 +171,7 @@ class OrganisationRecords implements RecordDeclaration {
         }
     }
 
-    /** An initiative may go on calling it otherwise than the register after a merge, which earlier versions did not enter. */
+    /** After a merge, an initiative may keep another name than the directory. Earlier versions did not log that name. */
     private static final class Called implements Reading {
 
         private static final Set<String> UNKNOWN_AFTER = Set.of(ACTOR_MERGED, LEFT_OUT);

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Rows of the register of organisations. */
+/** SQL access to the directory of organisations. */
 @Component
 class OrganisationTable {
 
@@ -35,7 +35,7 @@ class OrganisationTable {
         this.jdbc = jdbc;
     }
 
-    /** Lets registrations come one after another, so that each organisation is registered once. */
+    /** Serialises registrations, so that each organisation is registered once. */
     void lock() {
         jdbc.sql("SELECT pg_advisory_xact_lock(hashtextextended('actor.organisations', 0))::text")
                 .query(String.class)
@@ -58,7 +58,7 @@ class OrganisationTable {
                 .list();
     }
 
-    /** Locked in one order, so that of two initiatives that ask for the same firm one waits. */
+    /** Locks the firms in id order, so that of two initiatives that check the same firm, one waits. */
     List<Organisation> firms(Collection<UUID> ids) {
         return jdbc.sql("SELECT * FROM organisation WHERE id = ANY (?) AND kind = 'FIRM' ORDER BY id FOR UPDATE")
                 .param(ids.toArray(UUID[]::new))
@@ -66,7 +66,7 @@ class OrganisationTable {
                 .list();
     }
 
-    /** One that was merged leads to its survivor. */
+    /** A merged organisation resolves to its survivor. */
     Optional<Organisation> byTaxId(TaxId taxId) {
         return jdbc.sql(
                         """
@@ -79,8 +79,8 @@ class OrganisationTable {
     }
 
     /**
-     * The one of this name, else one whose name reads the same: {@code S.A.S.} and {@code SAS}; else the only one whose name differs in
-     * its legal form alone. Of several the one that was registered first; one that was merged leads to its survivor.
+     * Finds an organisation by exact name, then by equivalent spelling ({@code S.A.S.} and {@code SAS}), then as the only
+     * one that differs just in its legal form. Of several, the oldest wins. A merged one resolves to its survivor.
      */
     Optional<Organisation> byName(String nameKey) {
         return spelt(nameKey).or(() -> butForLegalForm(nameKey));
@@ -163,9 +163,9 @@ class OrganisationTable {
     }
 
     /**
-     * Those whose name is nearly the same, the nearest first.
+     * The organisations with nearly the same name, most similar first.
      *
-     * @param beside left out, or null
+     * @param beside an id to exclude, or null
      */
     List<Organisation> similar(@Nullable UUID beside, String name) {
         return jdbc.sql(
@@ -192,7 +192,7 @@ class OrganisationTable {
 
     private record TakesPart(UUID organisation) {}
 
-    /** An organisation as plain values, as the trail takes them. */
+    /** The organisation's values for the audit log. */
     static Map<String, @Nullable Object> facts(Organisation it) {
         Map<String, @Nullable Object> facts = new LinkedHashMap<>();
         facts.put("name", it.name());

@@ -38,8 +38,8 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * The register of organisations, one for the community. Directors and professionals keep it; secretaries, auditors and members of
- * bodies read it. Which initiatives an organisation takes part in is told of those only that the reader sees.
+ * The community's directory of organisations. Directors and professionals edit it; secretaries, auditors and members of
+ * bodies read it. An organisation's initiatives are shown only if the reader may see them.
  */
 @Component
 public class Organisations implements SubjectLoader<Organisation> {
@@ -114,7 +114,7 @@ public class Organisations implements SubjectLoader<Organisation> {
         return organisation.name();
     }
 
-    /** An initiative that the reader does not see has no actors. */
+    /** Filtering by an initiative that the reader may not see gives an empty page. */
     public PageOf<Organisation> page(RegisterFilter filter, @Nullable String after, int limit) {
         mustBeRead();
         if (filter.initiative() != null && seen(List.of(filter.initiative())).isEmpty()) {
@@ -124,16 +124,16 @@ public class Organisations implements SubjectLoader<Organisation> {
         return PageOf.cut(rows, limit, it -> Cursor.of(ClusterActor.normalised(it.name()), it.id()));
     }
 
-    /** What the list can be narrowed to, for its reader. */
+    /** The filter options for the current user. */
     public Choices choices(@Nullable UUID chosen, @Nullable String called) {
         mustBeRead();
         return new Choices(list.municipalities(), choices.seen(TAKES_PART, chosen, called));
     }
 
-    /** @param initiatives in which somebody of the register takes part */
+    /** @param initiatives those that have participants */
     public record Choices(List<String> municipalities, InitiativeChoice initiatives) {}
 
-    /** Notes that the acting person takes what this filter finds out of the system. */
+    /** Logs that the current user exported the results of this filter. */
     @Transactional(propagation = Propagation.REQUIRES_NEW)
     public void exported(String format, Map<String, String> asked) {
         mustBeRead();
@@ -147,7 +147,7 @@ public class Organisations implements SubjectLoader<Organisation> {
         return past.there("organisation", "id", id, () -> known(id));
     }
 
-    /** For steps of a process, which nobody in particular takes. */
+    /** Loads an organisation without an access check, for process steps that have no user. */
     public Organisation known(UUID id) {
         return table.find(id).orElseThrow(() -> new NotFound("problem.actor-not-found"));
     }
@@ -157,7 +157,7 @@ public class Organisations implements SubjectLoader<Organisation> {
         return table.all(ids);
     }
 
-    /** Those of them that are firms, for rules. */
+    /** The firms among these ids, locked for the eligibility rules. */
     public List<Organisation> firms(Collection<UUID> ids) {
         return table.firms(ids);
     }
@@ -191,9 +191,9 @@ public class Organisations implements SubjectLoader<Organisation> {
     }
 
     /**
-     * Initiatives call the survivor by its own name, and what a merge made of it is kept; the merge itself is recorded by whoever did it.
+     * Stores the survivor's merged data and gives initiatives its name. The caller logs the merge itself.
      *
-     * @param told initiatives whose histories tell of the merge
+     * @param told the initiatives whose histories already record the merge
      */
     @Transactional(propagation = Propagation.MANDATORY)
     public void merged(Organisation merged, Organisation before, Organisation after, Collection<UUID> told) {
@@ -205,27 +205,27 @@ public class Organisations implements SubjectLoader<Organisation> {
         }
     }
 
-    /** An organisation as plain values, as the trail takes them. */
+    /** The organisation's values for the audit log. */
     public static Map<String, @Nullable Object> facts(Organisation it) {
         return OrganisationTable.facts(it);
     }
 
-    /** Others that may be the same one, by their names. */
+    /** Possible duplicates, by name. */
     public List<Organisation> similar(Organisation organisation) {
         return table.similar(organisation.id(), organisation.name());
     }
 
-    /** Those that may be meant by a name that is new; to be looked at before there are two. */
+    /** Existing organisations with a similar name, to check before registering a duplicate. */
     public List<Organisation> similar(String name) {
         return name.isBlank() ? List.of() : table.similar(null, name);
     }
 
-    /** Initiatives in which it takes part and which the acting person sees. */
+    /** The initiatives in which it participates and that the current user sees. */
     public List<Initiative> initiatives(Organisation organisation) {
         return seen(table.initiatives(organisation.id()));
     }
 
-    /** All in which it takes part, for the organisation itself. */
+    /** All of its initiatives, for the organisation's own users. */
     public List<Initiative> initiativesOfItself(UUID organisation) {
         return initiatives.all(table.initiatives(organisation)).stream()
                 .sorted(Comparator.comparing(Initiative::name))
@@ -239,25 +239,25 @@ public class Organisations implements SubjectLoader<Organisation> {
                 .toList();
     }
 
-    /** Lets nobody else register until the transaction ends; asked for once, however many actors a form names. */
+    /** Blocks other registrations until the transaction ends. Call it once per form, however many participants it names. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void lock() {
         table.lock();
     }
 
-    /** The one that a name means, if it is registered. */
+    /** Resolves a name to a registered organisation. */
     Optional<UUID> meant(String name) {
         return table.byName(ClusterActor.normalised(name)).map(Organisation::id);
     }
 
-    /** Gives an organisation the name that it should have had. */
+    /** Corrects an organisation's name. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void rename(UUID id, String name) {
         Organisation before = known(id);
         change(before, before.called(name.strip()));
     }
 
-    /** The organisation of an actor that a form of this initiative names, registered if it is new. */
+    /** The organisation of a participant that a form of this initiative names. It is registered if it is new. */
     @Transactional(propagation = Propagation.MANDATORY)
     public UUID named(ActorFacts facts, UUID initiative) {
         return addOrChange(facts.name(), initiative, it -> it.learning(facts)).id();

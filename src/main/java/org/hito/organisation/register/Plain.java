@@ -3,7 +3,7 @@ package org.hito.organisation.register;
 import java.math.BigDecimal;
 import org.jspecify.annotations.Nullable;
 
-/** Numbers in one spelling, so that equal amounts are equal records. */
+/** Normalises the scale of numbers, so that records with equal amounts are equal. */
 public final class Plain {
 
     private Plain() {}

@@ -6,7 +6,7 @@ import java.util.UUID;
 import org.hito.platform.TaxId;
 import org.jspecify.annotations.Nullable;
 
-/** What registering an organisation asks for. */
+/** The form that registers an organisation. */
 public record RegisterActorForm(
         String name,
         @Nullable String taxId,
@@ -17,7 +17,7 @@ public record RegisterActorForm(
         @Nullable Boolean constituted,
         @Nullable String municipality) {
 
-    /** The organisation that it tells of; what a form leaves out is null. */
+    /** Builds the organisation. Values that the form omits are null. */
     public Organisation organisation(UUID id) {
         return new Organisation(
                 id,

@@ -16,11 +16,11 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Many organisations at once: one statement for each question, whatever their number. */
+/** Looks up and registers many organisations at once, with one statement per operation. */
 @Component
 public class RegisterBatch {
 
-    /** Nearer than what one organisation's page shows: a file is looked through by eye. */
+    /** Stricter than on an organisation's page, because a user reviews a whole file's matches. */
     private static final double SIMILAR = 0.65;
 
     private final OrganisationTable table;
@@ -45,23 +45,23 @@ public class RegisterBatch {
         this.clock = clock;
     }
 
-    /** Lets nobody else register until the transaction ends, so that what is found to be free stays free. */
+    /** Blocks other registrations until the transaction ends, so that unused names and tax ids stay unused. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void lock() {
         table.lock();
     }
 
-    /** Names of those that have these tax ids, by the digits. */
+    /** The organisations' names by the digits of their tax ids. */
     public Map<String, String> byTaxIds(Collection<String> digits) {
         return batch.byTaxIds(digits);
     }
 
-    /** Names of those that are spelt alike, by normalised name. */
+    /** The registered names by normalised name. */
     public Map<String, String> byNames(Collection<String> normalised) {
         return batch.byNames(normalised);
     }
 
-    /** Those that are spelt like one of these normalised names. */
+    /** The organisations with these normalised names. */
     public List<Organisation> named(Collection<String> normalised) {
         return batch.named(normalised, false);
     }
@@ -71,7 +71,7 @@ public class RegisterBatch {
         return batch.named(normalised, true);
     }
 
-    /** Those that have these tax ids, by the digits. */
+    /** The organisations by the digits of their tax ids. */
     public Map<String, Organisation> numbered(Collection<String> digits) {
         return batch.numbered(digits);
     }
@@ -81,7 +81,7 @@ public class RegisterBatch {
         return batch.standing(ids).stream().collect(Collectors.toMap(Organisation::id, it -> it));
     }
 
-    /** Somebody found out more of an organisation, or that something was wrong. */
+    /** Stores completed or corrected data of an organisation, and publishes the correction. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void correct(Organisation before, Organisation after) {
         organisations.change(before, after);
@@ -105,7 +105,7 @@ public class RegisterBatch {
         return batch.current(ids);
     }
 
-    /** @param source where they come from, for the record */
+    /** @param source the import that they come from, for the audit log */
     @Transactional(propagation = Propagation.MANDATORY)
     public void add(List<Organisation> organisations, UUID source) {
         batch.add(organisations, clock.instant());

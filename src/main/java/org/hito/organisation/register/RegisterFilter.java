@@ -4,11 +4,11 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which organisations somebody looks for.
+ * The search criteria for organisations.
  *
  * @param text words of the name, or the beginning of the tax id; empty for all
- * @param municipality as it is written, case aside; empty for all
- * @param initiative in which they take part
+ * @param municipality matched ignoring case; empty for all
+ * @param initiative in which they participate
  * @param taxId the whole tax id in any spelling; null for all
  */
 public record RegisterFilter(

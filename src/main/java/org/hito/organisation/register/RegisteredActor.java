@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * An organisation with all that it has committed to.
+ * An organisation in an initiative's register, with its status and commitments.
  *
- * @param organisation its id in the register of the community
- * @param reasons codes of the rules that speak against it, or of what is missing
+ * @param organisation its id in the community's directory
+ * @param reasons the codes of the rules that it fails, or of missing data
  */
 public record RegisteredActor(
         ClusterActor actor, UUID organisation, List<Commitment> commitments, Standing standing, List<String> reasons) {

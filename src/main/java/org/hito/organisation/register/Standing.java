@@ -1,14 +1,14 @@
 package org.hito.organisation.register;
 
-/** What an organisation is to an initiative whose register names it. */
+/** An organisation's status in an initiative's register. */
 public enum Standing {
     PARTICIPANT,
-    /** Takes part since before the rules were asked, and they speak against it: the director decides. */
+    /** It joined before the rules were applied and fails them. The director decides whether it stays. */
     TO_DECIDE,
-    /** Takes no part until what is missing is known. */
+    /** It does not participate until its missing data are entered. */
     TO_COMPLETE,
     NOT_ADMITTED,
     LEFT,
-    /** Gives something, and takes no part. */
+    /** It contributes but does not participate. */
     CONTRIBUTOR
 }

@@ -5,14 +5,17 @@ import java.util.Optional;
 import org.hito.form.FieldError;
 import org.hito.platform.TaxId;
 
-/** A tax id has the right check digit and belongs to one organisation; in the words of the form. */
+/** Validates that a tax id has the right check digit and belongs to only one organisation. It returns form errors. */
 public final class TaxIdRule {
 
     private static final String FIELD = "taxId";
 
     private TaxIdRule() {}
 
-    /** Nothing for what is no tax id at all: its pattern says so. Zeros alone have the form of one and are none. */
+    /**
+     * Returns no error for text that is not a tax id at all, which the field's pattern reports. All zeros match the pattern
+     * but are rejected.
+     */
     public static Optional<FieldError> wrong(String typed) {
         if (typed.matches("[0.\\s]+(-0)?")) {
             return Optional.of(new FieldError(FIELD, "pattern", Map.of("kind", "zeros")));

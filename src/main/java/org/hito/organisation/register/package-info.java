@@ -1,6 +1,6 @@
 /**
- * The organisations of the community, each registered once, and the part that they take in initiatives: place in the chain and
- * what they committed to.
+ * The community's directory of organisations, each registered once, and their participation in initiatives, with chain links
+ * and commitments.
  */
 @NamedInterface("register")
 @NullMarked

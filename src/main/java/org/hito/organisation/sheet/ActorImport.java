@@ -15,21 +15,21 @@ import org.hito.spreadsheet.table.LeftOut;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file that somebody brought.
+ * An uploaded spreadsheet of organisations.
  *
  * @param sha256 of the file, hex
- * @param file the file itself, as long as it is kept
- * @param columns as they were understood; none in files of earlier versions
- * @param unused headings of the file that say nothing to us
- * @param kind of all lines, where no column told it
+ * @param file the file itself, while it is stored
+ * @param columns how they were mapped; empty for files of earlier versions
+ * @param unused the headings that were not recognised
+ * @param kind of all lines, if no column gives it
  * @param left parts of the file that were not read
  * @param summary outlives the upload; null in imports of earlier versions
- * @param lines all that are not empty, without the header
- * @param good those that can be imported; {@code similar} of them have nearly the name of another
- * @param unchanged lines that say what the register says already
- * @param corrections lines that say something else of a registered organisation than the register
- * @param digits good lines whose tax id came without its check digit, which was worked out
- * @param imported how many were, once it is confirmed
+ * @param lines the number of non-empty lines, without the header
+ * @param good the lines that can be imported; {@code similar} of them have nearly the name of another organisation
+ * @param unchanged the lines that match the directory
+ * @param corrections the lines that differ from a registered organisation
+ * @param digits the good lines whose missing check digit was calculated
+ * @param imported how many were imported, once it is confirmed
  * @param enrolment null if the organisations join no initiative
  * @param batch the confirmed import by which its latest confirmation or correction can be annulled
  */
@@ -69,12 +69,12 @@ public record ActorImport(
         return lines - good - unchanged;
     }
 
-    /** The field of a cell, whichever of several words in it. */
+    /** The field's name without the index of a value in a multi-valued cell. */
     static String whole(String field) {
         return field.replaceFirst("\\[.*", "");
     }
 
-    /** What the file calls the column of a field. */
+    /** The file's heading for a field's column. */
     public Optional<String> heading(String field) {
         String whole = whole(field);
         return columns.stream()

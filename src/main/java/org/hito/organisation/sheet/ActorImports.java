@@ -29,19 +29,19 @@ public class ActorImports implements SubjectLoader<ActorImport> {
         this.people = people;
     }
 
-    /** One's own. */
+    /** Loads one of the current user's imports. */
     public ActorImport get(UUID id) {
         organisations.mustBeKept();
         return table.find(id, people.current().id()).orElseThrow(() -> new NotFound("problem.actor-import-not-found"));
     }
 
-    /** The newest of one's own. */
+    /** The current user's newest import. */
     public Optional<ActorImport> last() {
         UUID person = people.current().id();
         return table.last(person).flatMap(it -> table.find(it, person));
     }
 
-    /** Lines with something wrong, in the order of the file. */
+    /** The invalid lines, in file order. */
     public PageOf<ImportLine> wrong(ActorImport read, @Nullable String after, int limit) {
         return page(read, ImportTable.Which.WRONG, after, limit);
     }
@@ -58,12 +58,12 @@ public class ActorImports implements SubjectLoader<ActorImport> {
         return lines;
     }
 
-    /** Lines that say something else of a registered organisation than the register. */
+    /** The lines that differ from a registered organisation. */
     PageOf<ImportLine> correcting(ActorImport read, @Nullable String after, int limit) {
         return page(read, ImportTable.Which.CORRECTING, after, limit);
     }
 
-    /** The first good lines, to see that the columns were understood. */
+    /** The first good lines, for checking the column mapping. */
     public List<ImportLine> sample(ActorImport read, int limit) {
         return table.lines(read.id(), ImportTable.Which.GOOD, 0, limit);
     }

@@ -32,7 +32,7 @@ final class Clashes {
         this.registeredNames = SingletonSupplier.of(register::similarNames);
     }
 
-    /** The lines, those with a tax id or a name that is taken as wrong ones. */
+    /** Returns the lines, marking those whose tax id or name is already taken as invalid. */
     List<ImportLine> found(List<ImportLine> lines) {
         Map<String, String> taxIds = register.byTaxIds(
                 lines.stream().map(Clashes::taxId).filter(Objects::nonNull).toList());

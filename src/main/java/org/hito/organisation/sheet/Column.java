@@ -1,10 +1,13 @@
 package org.hito.organisation.sheet;
 
-/** What a column may hold. Its heading is {@code Column.<NAME>} in i18n, other words for it {@code Column.<NAME>.also}. */
+/**
+ * The column types of an organisation spreadsheet. The heading is {@code Column.<NAME>} in i18n, and its synonyms are
+ * {@code Column.<NAME>.also}.
+ */
 public enum Column {
     NAME("name"),
     TAX_ID("taxId"),
-    /** Chambers keep it apart from the number. */
+    /** Chambers store it separately from the number. */
     CHECK_DIGIT("taxId"),
     KIND("kind"),
     SIZE("size"),

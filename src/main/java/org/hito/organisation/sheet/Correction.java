@@ -11,14 +11,14 @@ import org.hito.platform.PlainName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a line says of an organisation that is registered already.
+ * The corrections that a line makes to a registered organisation.
  *
- * @param told what the line says; cells that are empty, or differ in their spelling only, correct nothing
- * @param kindTold whether a column tells the kind of actor, and not one answer for all lines
+ * @param told the line's values; empty cells and mere spelling differences correct nothing
+ * @param kindTold whether the kind comes from a column rather than from one answer for all lines
  */
 public record Correction(UUID organisation, RegisterActorForm told, boolean kindTold) {
 
-    /** The organisation as it is if the line is right in these columns. */
+    /** The organisation with the line's values in these columns applied. */
     Organisation of(Organisation before, Predicate<Column> taken) {
         Organisation said = told.organisation(before.id());
         return new Organisation(

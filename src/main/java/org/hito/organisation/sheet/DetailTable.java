@@ -87,7 +87,7 @@ class DetailTable {
                 .list();
     }
 
-    /** The people of the organisations that are joining, or that are actors in one of the initiatives. */
+    /** The people of the organisations that are joining, or that are participants in one of the initiatives. */
     List<Person> people(UUID id, Collection<UUID> initiatives, Collection<UUID> joining) {
         return jdbc.sql(
                         """

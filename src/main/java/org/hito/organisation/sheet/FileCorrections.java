@@ -23,8 +23,8 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
 /**
- * Lines that say something else of a registered organisation than the register does: shown field by field, and taken over as far as
- * somebody says. What is not taken stays in the list until the file is forgotten.
+ * Shows, field by field, the lines that differ from a registered organisation, and applies the selected changes. The others
+ * stay listed until the file is deleted.
  */
 @Component
 public class FileCorrections {
@@ -54,15 +54,15 @@ public class FileCorrections {
     /**
      * One organisation that a line corrects.
      *
-     * @param line as a spreadsheet counts
-     * @param name as the register has it
+     * @param line the spreadsheet's row number
+     * @param name its name in the directory
      */
     public record Corrected(int line, UUID organisation, String name, List<Field> fields) {}
 
-    /** What the register says and what the file says, in the reader's words. */
+    /** The values in the directory and in the file, in the reader's language. */
     public record Field(Column column, String before, String after) {}
 
-    /** @param columns what is taken over of the line; everything if it is left out */
+    /** @param columns the columns to apply; all if it is omitted */
     public record Taken(int line, @Nullable Set<Column> columns) {
 
         boolean holds(Column column) {
@@ -85,7 +85,7 @@ public class FileCorrections {
         return new PageOf<>(shown, lines.next());
     }
 
-    /** @param taken null for everything that the file says */
+    /** @param taken null to apply all corrections in the file */
     ActorImport take(UUID id, @Nullable List<Taken> taken) {
         register.lock();
         table.lock(id);
@@ -126,7 +126,7 @@ public class FileCorrections {
         return items;
     }
 
-    /** A tax id that somebody else got meanwhile stops everything. */
+    /** Fails the whole operation if another organisation has got the tax id in the meantime. */
     private ImportItem correct(Organisation before, Organisation after) {
         TaxId taxId = after.taxId();
         if (taxId != null && !taxId.equals(before.taxId())) {

@@ -18,8 +18,8 @@ import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
 
 /**
- * The lines of a file that are wrong, as a workbook: with the columns of the file, the wrong cells coloured and, behind them, how to
- * mend each. Mended it is brought again, and what stands behind the lines is not read.
+ * Writes a file's invalid lines to a workbook with the original columns, the wrong cells coloured and instructions after
+ * each line. The corrected workbook can be uploaded again; the instructions are then ignored.
  */
 @Component
 public class FileToMend {

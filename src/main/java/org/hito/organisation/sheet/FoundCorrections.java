@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Finds the lines of a file that tell of an organisation of the register: by its tax id, or by its name where one of the two has
- * no tax id. Of several lines about one organisation the first counts.
+ * Matches a file's lines to registered organisations: by tax id, or by name if either has no tax id. Of several lines about
+ * one organisation, the first counts.
  */
 @Component
 class FoundCorrections {
@@ -27,8 +27,8 @@ class FoundCorrections {
     }
 
     /**
-     * @param same lines whose organisation has their tax id and says the same in everything
-     * @param lines what others correct, by number
+     * @param same the lines that match an organisation's tax id and all its values
+     * @param lines the corrections of the other lines, by line number
      */
     record Found(Map<Integer, UUID> same, Map<Integer, Correction> lines) {}
 
@@ -60,7 +60,7 @@ class FoundCorrections {
         return found;
     }
 
-    /** Two tax ids are two organisations, however they are called. */
+    /** Different tax ids mean different organisations, whatever their names. */
     private static @Nullable Organisation unnumbered(ImportLine line, @Nullable Organisation byName) {
         return byName == null || taxId(line) != null && byName.taxId() != null ? null : byName;
     }

@@ -46,7 +46,7 @@ final class GridSchema implements ImportSchema {
         return List.of(target);
     }
 
-    /** "Empresa" alone in a later column is a kind of actor, not a heading. */
+    /** "Empresa" alone in a later column is a kind of organisation, not a heading. */
     @Override
     public int knownHeadings(List<String> row) {
         int known = Math.max(target.headings().count(row), words.columns().count(row));

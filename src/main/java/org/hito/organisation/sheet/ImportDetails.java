@@ -78,7 +78,7 @@ public class ImportDetails {
         return contacts.consentText();
     }
 
-    /** In the order of the file. */
+    /** Returns a page of the activity codes that the import will replace, in file order. */
     public PageOf<ReplacedCodes> replacedCodes(ActorImport file, @Nullable String after, int limit) {
         List<ReplacedCodes> found = new ArrayList<>();
         List<DetailTable.Row> rows = details.withCodes(file.id(), ActorImports.line(after));
@@ -107,7 +107,7 @@ public class ImportDetails {
         return contacts.record(candidates(details.people(file.id(), ownInitiatives(), List.of())), consent);
     }
 
-    /** Deletes the people and codes of a confirmed preview. */
+    /** Deletes the contacts and activity codes that were stored for the preview, once the import is confirmed. */
     void forget(ActorImport file) {
         details.delete(file.id());
     }

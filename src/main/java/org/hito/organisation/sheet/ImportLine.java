@@ -7,13 +7,13 @@ import org.hito.platform.TaxId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One line of a file.
+ * One row of an uploaded spreadsheet of organisations, with its validation result.
  *
- * @param number as a spreadsheet counts
- * @param facts what it registers; null if something is wrong
- * @param similar an organisation of the register, or another line, with nearly the same name: to be looked at, not wrong
- * @param correction what it says of an organisation that is registered already, so that it does not register one
- * @param digitWorkedOut whether the file has its tax id without the check digit
+ * @param number the row number in the spreadsheet
+ * @param facts the data to register; null if the row is invalid
+ * @param similar a registered organisation or another row with nearly the same name; a warning, not an error
+ * @param correction the row's changes to an organisation that is already registered; such a row registers no new one
+ * @param digitWorkedOut whether the file gives the tax id without its check digit, which was then calculated
  */
 public record ImportLine(
         int number,
@@ -34,7 +34,7 @@ public record ImportLine(
         this(number, name, facts, errors, similar, correction, false);
     }
 
-    /** In the usual spelling. */
+    /** Returns the tax id in its standard format. */
     public @Nullable String taxId() {
         String known = facts == null ? null : facts.taxId();
         return known == null

@@ -22,7 +22,7 @@ import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Rows of files that were brought and of their lines. */
+/** SQL access to uploaded spreadsheets of organisations and their rows. */
 @Component
 class ImportTable {
 
@@ -40,7 +40,7 @@ class ImportTable {
         this.json = json;
     }
 
-    /** Which lines of a file are asked for. */
+    /** Selects which rows of a file are read. */
     enum Which {
         ALL("true"),
         GOOD("errors IS NULL"),
@@ -56,7 +56,7 @@ class ImportTable {
         }
     }
 
-    /** A file that was looked at and left makes room for the next one. */
+    /** Deletes the person's unconfirmed upload, so that a new one can replace it. */
     void dropOpen(UUID person) {
         jdbc.sql("DELETE FROM actor_import WHERE person = ? AND status = 'PREVIEWED'")
                 .param(person)
@@ -67,7 +67,7 @@ class ImportTable {
         jdbc.sql("DELETE FROM actor_import WHERE id = ?").param(id).update();
     }
 
-    /** A file as it was read, before anything of it is registered. */
+    /** Stores an uploaded file as a preview. No organisation is registered yet. */
     void add(ActorImport read, UUID person) {
         jdbc.sql(
                         """
@@ -91,7 +91,7 @@ class ImportTable {
                 .update();
     }
 
-    /** What is known only when all rows have been read. */
+    /** Stores the totals, which are known only after all rows have been read. */
     void summarise(UUID id, MappingSummary summary, int unchanged) {
         jdbc.sql("UPDATE actor_import SET summary = CAST(? AS jsonb), unchanged = ? WHERE id = ?")
                 .params(json.writeValueAsString(summary), unchanged, id)
@@ -132,7 +132,7 @@ class ImportTable {
                 .update();
     }
 
-    /** Lines that were good when the file was read and are no longer. */
+    /** Marks as invalid the rows that were valid at upload but no longer are. */
     void spoil(UUID id, List<ImportLine> wrong) {
         jdbc.sql("DELETE FROM actor_import_line WHERE import = :id AND line = ANY (:lines)")
                 .param("id", id)
@@ -149,7 +149,7 @@ class ImportTable {
         }
     }
 
-    /** The register says now what these lines say. */
+    /** Counts these rows as unchanged, because their corrections have been applied to the register. */
     void corrected(UUID id, List<Integer> lines) {
         int done = jdbc.sql("DELETE FROM actor_import_line WHERE import = :id AND line = ANY (:lines)")
                 .param("id", id)
@@ -185,7 +185,7 @@ class ImportTable {
                 .optional();
     }
 
-    /** Whoever confirms or drops a file does so alone. */
+    /** Locks the import, so that only one request at a time confirms or discards it. */
     void lock(UUID id) {
         jdbc.sql("SELECT id FROM actor_import WHERE id = ? FOR UPDATE")
                 .param(id)
@@ -221,7 +221,7 @@ class ImportTable {
                 .list();
     }
 
-    /** What is registered, and beside it what is only told of it. */
+    /** Returns the data to register as JSON, with a flag if the check digit was calculated. */
     private String facts(ImportLine line) {
         ObjectNode facts = json.valueToTree(line.facts());
         return (line.digitWorkedOut() ? facts.put(WORKED_OUT, true) : facts).toString();

@@ -25,10 +25,13 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Holds a line against the form that registers one organisation; what only firms are asked is left out for others. */
+/**
+ * Validates a spreadsheet row against the form that registers one organisation. Fields that apply only to firms are ignored
+ * for other kinds.
+ */
 final class LineCheck {
 
-    /** One more than there are is enough to refuse them. */
+    /** One more than the number of chain links, which is enough to reject a longer list. */
     private static final int MOST_LINKS = ChainLink.values().length + 1;
 
     private static final List<String> OF_FIRMS = List.of("size", "chainLinks", "anchor");
@@ -75,7 +78,7 @@ final class LineCheck {
                         || Boolean.TRUE.equals(columns.answer(line, Column.ANCHOR)));
     }
 
-    /** Cells that hold an error of the spreadsheet, which is nobody's name or town. */
+    /** Returns an error for each cell that holds a spreadsheet error value instead of data. */
     private List<FieldError> broken(Sheet.Line line) {
         return Arrays.stream(Column.values())
                 .filter(it -> CellError.is(columns.of(line, it)))
@@ -83,7 +86,7 @@ final class LineCheck {
                 .collect(Collectors.toCollection(ArrayList::new));
     }
 
-    /** A form shows what can be chosen, a file does not: the words are told with the error. */
+    /** Adds the allowed values to the error, because a file, unlike a form, does not show them. */
     private FieldError withWords(FieldError error) {
         Enum<?>[] choices =
                 switch (error.code() + " " + ActorImport.whole(error.field())) {
@@ -122,7 +125,7 @@ final class LineCheck {
         return sent;
     }
 
-    /** As the form writes it, if it is one in any way of writing. */
+    /** Returns the tax id in the form's format, or the cell unchanged if it is not a tax id. */
     private String taxId(Sheet.Line line) {
         String written = columns.taxIds().of(line);
         return TaxId.read(written)
@@ -130,7 +133,7 @@ final class LineCheck {
                 .orElse(written);
     }
 
-    /** The file has the number and nothing behind it. */
+    /** Whether the cell has the tax id without its check digit. */
     private boolean digitWorkedOut(Sheet.Line line) {
         String written = columns.taxIds().of(line);
         String digits =

@@ -30,7 +30,10 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 
-/** Reads a spreadsheet into the rows of a form's list. It accepts the form's labels and the words of the register's import. */
+/**
+ * Reads a spreadsheet into the rows of a list field in a form. It accepts the form's labels and the headings and values of
+ * the organisation import.
+ */
 @Component
 public class OrganisationRowsReader {
 

@@ -18,7 +18,10 @@ import org.hito.spreadsheet.table.Workbook;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** The columns of a file of organisations. A file without a column for the kind of actor needs one kind for all its rows. */
+/**
+ * The columns of a file of organisations. A file without a column for the kind of organisation needs one kind for all its
+ * rows.
+ */
 @Component
 class OrganisationSchema implements ImportSchema {
 
@@ -46,7 +49,10 @@ class OrganisationSchema implements ImportSchema {
         return sheet.withoutNotes(it -> words.is(it, SheetWords.Hint.ERRORS));
     }
 
-    /** "Empresa" is both a heading and a kind of actor. Above other kinds it is data, and the real headings are unknown. */
+    /**
+     * "Empresa" is both a heading and a kind of organisation. Above other kinds it is data, and the real headings are
+     * unknown.
+     */
     private boolean startsAtDataRow(Sheet sheet) {
         return knownHeadings(sheet.header()) == 1
                 && !sheet.lines().isEmpty()

@@ -25,7 +25,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
 
-/** The register as a file, in words that an import understands again, and the empty file to fill in. */
+/**
+ * Exports the register of organisations as a CSV or XLSX file that can be imported again, and writes the empty import
+ * template.
+ */
 @Component
 public class RegisterExport {
 
@@ -45,12 +48,12 @@ public class RegisterExport {
         this.texts = texts;
     }
 
-    /** All that the filter finds, as far as its reader sees it. */
+    /** Writes all organisations that match the filter and that the user may see. */
     public void write(SheetFormat format, RegisterFilter filter, Locale locale, OutputStream to) throws IOException {
         write(format, locale, to, filter);
     }
 
-    /** The columns that are understood; a workbook has the words that are understood beside them. */
+    /** Writes the template with the recognised columns. A workbook also lists the allowed values. */
     public void template(SheetFormat format, Locale locale, OutputStream to) throws IOException {
         write(format, locale, to, null);
     }
@@ -125,7 +128,7 @@ public class RegisterExport {
         return COLUMNS.stream().map(column -> cell(it, column, locale)).toList();
     }
 
-    /** As it stands in the file. */
+    /** Returns the text of one cell. */
     String cell(Organisation it, Column column, Locale locale) {
         return switch (column) {
             case NAME -> it.name();

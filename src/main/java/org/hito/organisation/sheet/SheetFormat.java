@@ -1,6 +1,6 @@
 package org.hito.organisation.sheet;
 
-/** Files that chambers work with. */
+/** The supported spreadsheet file formats. */
 public enum SheetFormat {
     CSV("text/csv;charset=UTF-8"),
     XLSX("application/vnd.openxmlformats-officedocument.spreadsheetml.sheet");

@@ -1,6 +1,6 @@
 /**
- * Spreadsheets of organisations: read from CSV or XLSX, shown line by line with what is wrong, and imported whole or not at all;
- * written as they can be read again. What a line must be like is what the form {@code register-actor} asks for.
+ * Imports and exports spreadsheets of organisations. A CSV or XLSX file is previewed row by row with its errors, and
+ * imported in one transaction. Exports can be imported again. Rows are validated against the form {@code register-actor}.
  */
 @NamedInterface("sheet")
 @NullMarked

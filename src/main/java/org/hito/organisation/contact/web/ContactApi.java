@@ -16,7 +16,10 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Contacts by API, for the teams of initiatives in which the organisation takes part; what is sent is {@code record-contact}. */
+/**
+ * The REST endpoints for contacts, for the teams of initiatives in which the organisation participates. Request bodies
+ * follow the form {@code record-contact}.
+ */
 @RestController
 class ContactApi {
 

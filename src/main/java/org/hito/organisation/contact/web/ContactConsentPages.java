@@ -14,7 +14,10 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 
-/** What a contact has agreed to, at the address in its mails. Opening it changes nothing; only the button does. */
+/**
+ * The page at the link in a contact's mails, which shows their consent. Only its button withdraws it; opening it changes
+ * nothing.
+ */
 @Controller
 @RequestMapping("/consents/{secret}")
 class ContactConsentPages {
@@ -48,7 +51,7 @@ class ContactConsentPages {
         return "redirect:/consents/{secret}";
     }
 
-    /** The address is a key: nobody keeps it, nor tells it to the page that one goes to next. */
+    /** The URL is a secret, so it must not be cached, indexed or sent as a referrer. */
     private static void alone(HttpServletResponse response) {
         response.setHeader("Cache-Control", "no-store");
         response.setHeader("X-Robots-Tag", "noindex");

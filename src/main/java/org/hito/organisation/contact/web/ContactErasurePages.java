@@ -15,7 +15,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** What goes and what stays when a contact is erased, before it is. */
+/** Previews what erasing a contact would remove and retain. */
 @Controller
 class ContactErasurePages {
 
@@ -29,7 +29,7 @@ class ContactErasurePages {
         this.people = people;
     }
 
-    /** @param whole with what was found, which the page asks for once it stands */
+    /** @param whole whether to include the search results, which the page requests after it has loaded */
     @GetMapping("/contacts/{id}/erasure")
     String look(@PathVariable String id, @RequestParam(defaultValue = "false") boolean whole, Model model) {
         Contact contact = erase.seen(of(id));
@@ -54,7 +54,7 @@ class ContactErasurePages {
         return "keeping/erasure";
     }
 
-    /** Whoever reloads the answer to the form comes to the organisation. */
+    /** Redirects to the organisation if the user reloads the form's response. */
     @GetMapping("/contacts/{id}/erase")
     String back(@PathVariable String id) {
         return "redirect:" + erase.pageAfter(erase.seen(of(id)));

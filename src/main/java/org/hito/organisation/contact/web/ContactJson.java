@@ -20,14 +20,14 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Contacts as they are told. */
+/** Maps contacts to their API representation. */
 @Component
 public class ContactJson implements ApiView<Contact, ContactJson.Told> {
 
     /**
      * @param person null once the consent is withdrawn or the person erased
-     * @param username by which the person signs in for the organisation, while it may
-     * @param commitment what the trail holds of the person: SHA-256 of a salt and the values
+     * @param username the person's username for the organisation, while the account is open
+     * @param commitment the value in the audit log: the SHA-256 of a salt and the personal data
      */
     public record Told(
             UUID id,

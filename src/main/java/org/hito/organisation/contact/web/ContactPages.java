@@ -30,7 +30,7 @@ class ContactPages {
         this.commands = commands;
     }
 
-    /** A link to hand over is shown by this answer: what passes through a redirect is kept in the session. */
+    /** Shows the link in this response rather than after a redirect, because flash attributes are stored in the session. */
     @PostMapping("/contacts/{id}/invitation")
     String invite(@PathVariable String id, Model model, RedirectAttributes flash) {
         Invitation made = commands.run(InviteContact.class, Target.of(of(id)));
@@ -44,7 +44,7 @@ class ContactPages {
         return "actor/contact-link";
     }
 
-    /** Whoever reloads that answer, or changes its language, comes back to the contacts. */
+    /** Redirects to the contacts if the user reloads that response or switches its language. */
     @GetMapping("/contacts/{id}/invitation")
     String back(@PathVariable String id) {
         return "redirect:" + contacts.page(contacts.get(of(id)));

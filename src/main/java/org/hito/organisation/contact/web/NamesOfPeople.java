@@ -6,7 +6,7 @@ import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** What a field that names a person offers while somebody types. */
+/** Serves the autocomplete suggestions for a person field. */
 @Controller
 class NamesOfPeople {
 
@@ -18,7 +18,7 @@ class NamesOfPeople {
         this.people = people;
     }
 
-    /** @param q beginnings of names */
+    /** @param q the beginnings of name parts */
     @GetMapping("/contacts/names")
     String names(@RequestParam(defaultValue = "") String q, Model model) {
         model.addAttribute("found", people.found(q, SHOWN));

@@ -6,7 +6,7 @@ import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.hito.organisation.enrolment.CheckEligibility;
 import org.springframework.stereotype.Component;
 
-/** Tells the gateways what the rules say of the firm. */
+/** Evaluates the firm's eligibility and passes the result to the gateways. */
 @Component
 class CheckEligibilityDelegate implements JavaDelegate {
 

@@ -2,7 +2,7 @@ package org.hito.organisation.enrolment.process;
 
 import org.jspecify.annotations.Nullable;
 
-/** Whether a firm takes part. */
+/** The form on which the director admits or declines a firm. */
 public record DecideEnrolmentForm(
         @Nullable String firm,
         @Nullable String place,
@@ -11,7 +11,7 @@ public record DecideEnrolmentForm(
         Decision decision,
         @Nullable String grounds) {
 
-    /** The first one moves forward. */
+    /** The first constant is the option that advances the process. */
     public enum Decision {
         ENROL,
         DECLINE

@@ -2,5 +2,5 @@ package org.hito.organisation.enrolment.process;
 
 import org.jspecify.annotations.Nullable;
 
-/** Which of two initiatives a firm identifies with. */
+/** The form that declares which of two initiatives is a firm's primary one. */
 public record DeclarePrimaryIdentityForm(@Nullable String firm, String primaryInitiative, String fit) {}

@@ -12,7 +12,7 @@ import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Which of its initiatives a firm identifies with; nobody sees the name of one through this form that they do not see otherwise. */
+/** Records a firm's primary initiative. The form hides the names of initiatives that the user may not see. */
 @Component
 class DeclarePrimaryIdentityHandler implements FormHandler<DeclarePrimaryIdentityForm> {
 

@@ -10,11 +10,11 @@ import org.hito.workflow.task.TaskScope;
 import org.hito.workflow.task.TaskScopes;
 import org.springframework.stereotype.Component;
 
-/** Tasks of an enrolment are for the team of its initiative. */
+/** Assigns an enrolment's tasks to the initiative's team. */
 @Component
 class EnrolmentTasks implements TaskScopes {
 
-    /** Ours: working days in which a firm is told whether it is in. */
+    /** The working days within which an enrolment should be decided. Hito's own choice. */
     private static final int TERM = 10;
 
     private final Enrolments enrolments;

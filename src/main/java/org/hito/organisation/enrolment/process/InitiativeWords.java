@@ -8,7 +8,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Initiatives by name where the acting person sees them; the others have none. */
+/** Returns an initiative's name, or a placeholder if the current user may not see it. */
 @Component
 class InitiativeWords {
 

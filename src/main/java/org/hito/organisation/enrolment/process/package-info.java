@@ -1,3 +1,3 @@
-/** The delegate, the form handlers and the scope of the tasks of {@code firm-enrolment}. They translate and hold no rule. */
+/** The delegate, form handlers and task scope of {@code firm-enrolment}. They contain no business rules. */
 @org.jspecify.annotations.NullMarked
 package org.hito.organisation.enrolment.process;

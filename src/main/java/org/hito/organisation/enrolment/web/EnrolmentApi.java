@@ -15,7 +15,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Firms that are proposed for an initiative, by API; what is sent is the form {@code request-enrolment}. */
+/** The REST endpoints for enrolments. Request bodies follow the form {@code request-enrolment}. */
 @RestController
 class EnrolmentApi {
 

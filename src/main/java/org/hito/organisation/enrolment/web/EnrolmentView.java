@@ -9,16 +9,17 @@ import org.hito.organisation.register.ChainLink;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An enrolment as it is told.
+ * An enrolment, as pages and the API show it.
  *
- * @param chainLink null where a form named the firm without it
- * @param status in the words that programs know since the first version
- * @param standing the same, more exactly: INCOMPLETE where something is not known of the firm, TO_DECIDE where it takes part since
- *     before the rules were asked
- * @param reasons why the firm is not eligible or what is not known of it, none otherwise
- * @param primaryInitiative the one that a firm of two identifies with; null if it has declared none, or the reader does not see it
- * @param grounds why it was declined, taken back or kept
- * @param may what the reader may do about it now beside dropping it: keep
+ * @param chainLink null if a form named the firm without one
+ * @param status limited to the values of the first API version
+ * @param standing the exact status, including INCOMPLETE if data of the firm are missing, and TO_DECIDE if it joined before
+ *     the rules were applied
+ * @param reasons why the firm is not eligible, or which data are missing; otherwise empty
+ * @param primaryInitiative the primary initiative of a firm that is in two; null if it has declared none, or the reader does
+ *     not see it
+ * @param grounds why it was declined, withdrawn or kept
+ * @param may what the reader may do now besides dropping it: keep
  */
 public record EnrolmentView(
         UUID id,
@@ -42,7 +43,7 @@ public record EnrolmentView(
 
     public record Named(UUID id, String name) {}
 
-    /** @param code of the row of the decision table */
+    /** @param code identifies the row of the decision table */
     public record ReasonView(String code, String text) {}
 
     public boolean open() {

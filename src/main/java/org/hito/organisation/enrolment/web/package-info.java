@@ -1,3 +1,3 @@
-/** Enrolments over HTTP: the form that proposes a firm, and what became of it. */
+/** The pages and REST endpoints for proposing firms and listing enrolments. */
 @org.jspecify.annotations.NullMarked
 package org.hito.organisation.enrolment.web;

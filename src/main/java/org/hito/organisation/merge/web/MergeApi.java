@@ -7,7 +7,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Merging by API. */
+/** The REST endpoint that lists possible duplicate organisations. */
 @RestController
 @RequestMapping("/api/actors")
 class MergeApi {

@@ -30,7 +30,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** Pairs that may be one, and two organisations side by side. */
+/** The pages that list possible duplicate organisations, and compare and merge two of them. */
 @Controller
 @RequestMapping("/actors")
 class MergePages {
@@ -65,7 +65,7 @@ class MergePages {
         return "actor/duplicates";
     }
 
-    /** @param with the one that would go */
+    /** @param with the organisation that would be merged away */
     @TodayOnly
     @GetMapping("/{id}/merge")
     String compare(@PathVariable String id, @RequestParam(defaultValue = "") String with, Model model) {
@@ -103,7 +103,7 @@ class MergePages {
         }
     }
 
-    /** @param typed what a refusal must not lose */
+    /** @param typed the input to show again after a rejection */
     private String compare(String id, String with, MultiValueMap<String, String> typed, Model model) {
         organisations.mustBeKept();
         Organisation one = find(id);

@@ -1,3 +1,3 @@
-/** Merging over HTTP: pairs that may be one, the page that compares them, and the same by API. */
+/** The pages and REST endpoint for finding, comparing and merging duplicate organisations. */
 @org.jspecify.annotations.NullMarked
 package org.hito.organisation.merge.web;

@@ -15,7 +15,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The register of organisations by API; what is sent is the form {@code register-actor}. */
+/** The REST endpoints for the directory of organisations. Request bodies follow the form {@code register-actor}. */
 @RestController
 @RequestMapping("/api/actors")
 class ActorApi {

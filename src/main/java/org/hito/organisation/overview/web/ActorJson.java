@@ -9,14 +9,15 @@ import org.hito.organisation.register.FirmSize;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An organisation for programs. What follows {@code municipality} is told of one organisation only, not in lists.
+ * An organisation in the REST API. Lists omit the fields after {@code municipality}.
  *
- * @param taxId with its check digit, as it is written
- * @param initiatives in which it takes part, of those that the reader sees
- * @param commitments what it committed to in those
- * @param primaryInitiative the one that a firm of two identifies with; null if it declared none, or the reader does not see it
- * @param similar others whose names are nearly the same
- * @param mergedInto the organisation that it turned out to be, or null
+ * @param taxId formatted, with its check digit
+ * @param initiatives those in which it participates and that the reader sees
+ * @param commitments its commitments in those
+ * @param primaryInitiative the primary initiative of a firm that is in two; null if it declared none, or the reader does not
+ *     see it
+ * @param similar other organisations with nearly the same name
+ * @param mergedInto the organisation that it was merged into, or null
  */
 record ActorJson(
         UUID id,

@@ -11,7 +11,7 @@ import org.hito.organisation.register.Organisations;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Organisations as programs are told of them. */
+/** Maps organisations to their API representation. */
 @Component
 class ActorViews implements ApiView<Organisation, ActorJson> {
 
@@ -31,7 +31,7 @@ class ActorViews implements ApiView<Organisation, ActorJson> {
         this.enrolmentViews = enrolmentViews;
     }
 
-    /** One of a list. */
+    /** The short form for lists. */
     static ActorJson listed(Organisation it) {
         return json(it, null, null, null, null, null);
     }

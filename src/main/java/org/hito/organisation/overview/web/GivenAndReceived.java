@@ -19,11 +19,14 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** What an organisation committed to, gave to initiatives and was given by them, of those that the reader sees; the newest first. */
+/**
+ * Loads an organisation's commitments, contributions and received services in the initiatives that the reader sees, newest
+ * first.
+ */
 @Component
 class GivenAndReceived {
 
-    /** What it committed to in an initiative. */
+    /** A commitment with its initiative. */
     record Committed(Initiative initiative, Commitment commitment) {}
 
     private final ActorRegister register;
@@ -60,7 +63,7 @@ class GivenAndReceived {
         return services.deliveries(organisation, after);
     }
 
-    /** The same for the page of the organisation. */
+    /** The same as sections of the organisation's page. */
     List<Section> sections(PageOf<Line> gave, PageOf<Line> got) {
         return Stream.of(
                         section(Topic.GOT, "delivery.received", counted("delivery.got.number", got), got.items()),

@@ -1,6 +1,6 @@
 /**
- * An organisation and the actors of an initiative seen whole: what they are, committed to, gave and were given. The form that keeps
- * the register stands on the same pages.
+ * The pages and REST endpoints that show organisations and an initiative's participants, with their commitments,
+ * contributions and received services. The same pages have the form that edits the directory.
  */
 @NullMarked
 package org.hito.organisation.overview.web;

@@ -12,7 +12,7 @@ import org.hito.platform.Ids;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.util.UriComponentsBuilder;
 
-/** Which organisations somebody asks for in an address, as it is written there; empty is left out. */
+/** The raw query parameters of a search for organisations. Empty values are ignored. */
 public record AskedActors(
         @Nullable String q,
         @Nullable String kind,
@@ -25,7 +25,7 @@ public record AskedActors(
                 @Nullable
                 String taxId) {
 
-    /** In the place of what cannot be an id of ours: nobody takes part there. */
+    /** Replaces a malformed initiative id, and matches no organisation. */
     private static final UUID NOTHING = new UUID(0, 0);
 
     public RegisterFilter filter() {
@@ -38,7 +38,7 @@ public record AskedActors(
                 taxId);
     }
 
-    /** What is asked for, for the record and for links. */
+    /** The non-empty parameters, for the audit log and for links. */
     public Map<String, String> told() {
         Map<String, String> told = new LinkedHashMap<>();
         told.put("q", text(q));
@@ -54,7 +54,7 @@ public record AskedActors(
         return told;
     }
 
-    /** The same as it stands in an address, without the question mark. */
+    /** The same as a query string, without the question mark. */
     public String query() {
         UriComponentsBuilder query = UriComponentsBuilder.newInstance();
         told().forEach((name, value) -> query.queryParam(name, "{" + name + "}"));
@@ -62,7 +62,7 @@ public record AskedActors(
         return built.isEmpty() ? "" : built.substring(1);
     }
 
-    /** Does it ask for more than words and a kind? */
+    /** Whether it filters by more than search terms and kind. */
     public boolean more() {
         return !(text(size) + text(municipality) + text(initiative)).isEmpty();
     }

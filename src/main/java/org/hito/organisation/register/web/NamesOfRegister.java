@@ -10,7 +10,7 @@ import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** What a field that names an organisation offers while somebody types. */
+/** Serves the autocomplete suggestions for an organisation field. */
 @Controller
 class NamesOfRegister {
 
@@ -24,8 +24,8 @@ class NamesOfRegister {
 
     /**
      * @param q words of the name, or the beginning of the tax id
-     * @param kind of those that the field takes, or null for all
-     * @param identified whether the field takes a tax id, so that who has none is no answer
+     * @param kind the kind that the field accepts, or null for all
+     * @param identified whether the field takes a tax id, so that organisations without one are omitted
      */
     @GetMapping("/actors/names")
     String names(

@@ -1,4 +1,4 @@
-/** What the pages and endpoints of the register share: the menu and the filter that is asked for. */
+/** What the directory's pages and endpoints share: the menu and the query parameters. */
 @NullMarked
 package org.hito.organisation.register.web;
 

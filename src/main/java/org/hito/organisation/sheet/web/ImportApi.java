@@ -30,7 +30,10 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.multipart.MultipartFile;
 
-/** Organisations from a spreadsheet by API: read first, imported by a second call. */
+/**
+ * The REST endpoints for importing organisations from a spreadsheet. One call uploads and validates the file, and a second
+ * call confirms the import.
+ */
 @RestController
 @RequestMapping("/api/actor-imports")
 class ImportApi {

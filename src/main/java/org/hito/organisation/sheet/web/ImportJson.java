@@ -34,26 +34,27 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** A file that was read, in the reader's language. */
+/** Builds the JSON for an uploaded file of organisations, with messages in the user's language. */
 @Component
 class ImportJson implements ApiView<ActorImport, ImportJson.Read> {
 
     /**
-     * @param status PREVIEWED until its good lines come into the register, then CONFIRMED
-     * @param columns of the file from the left, with what each was taken for; none in files of earlier versions
-     * @param unused headings of the file that say nothing to us
-     * @param kind of all lines, where no column told it
-     * @param left lines and sheets of the file that were not read: titles above the headings, sums, other sheets
-     * @param lines without the header and empty lines; {@code good} of them can be imported
-     * @param corrections wrong lines that say something else of a registered organisation than the register
-     * @param similar good lines with nearly the name of an organisation of the register or of another line
-     * @param digits good lines whose tax id came without its check digit, which was worked out
-     * @param imported how many lines came into the register, or null
-     * @param problems lines that are wrong, in the order of the file; the first 200, {@code next} is the key of the others
+     * @param status PREVIEWED until the valid rows are registered, then CONFIRMED
+     * @param columns the file's columns from left to right, with the field that each was mapped to; empty for files uploaded
+     *     to earlier versions
+     * @param unused headings that were not recognised
+     * @param kind the kind of all rows, if the file has no column for it
+     * @param left rows and sheets that were skipped: titles above the headings, totals, other sheets
+     * @param lines the number of rows without the header and empty rows; {@code good} of them can be imported
+     * @param corrections invalid rows whose data differ from a registered organisation
+     * @param similar valid rows with nearly the same name as a registered organisation or another row
+     * @param digits valid rows whose tax id had no check digit, which was calculated
+     * @param imported how many rows were registered, or null
+     * @param problems the first 200 invalid rows in file order; {@code next} is the cursor for the rest
      * @param problemGroups each error once, with its count and rows; only on the first page
      * @param warnings every assumption, and everything in the file that was not used
      * @param enrolment the initiative that the organisations join, or null
-     * @param verdicts what the eligibility rules say of each organisation, until the import is confirmed
+     * @param verdicts the result of the eligibility rules for each organisation, until the import is confirmed
      * @param activityCodes the organisations to which the file gives codes, until the import is confirmed
      * @param replacedCodes the first 200 stored codes that will be replaced; {@code /replaced-codes} lists all
      * @param contacts the people who become contacts if the confirmation states their consent
@@ -100,12 +101,12 @@ class ImportJson implements ApiView<ActorImport, ImportJson.Read> {
     @Schema(name = "ImportVerdictReason")
     public record Reason(String code, String text) {}
 
-    /** @param line as a spreadsheet counts, the header is 1 */
+    /** @param line the row number in the spreadsheet; the header is row 1 */
     record Line(int line, @Nullable String name, List<Error> errors, @Nullable String similar) {}
 
     /**
-     * @param message how to mend it
-     * @param heading of its column in the file, if it has one
+     * @param message how to fix the error
+     * @param heading the heading of the column in the file, if it has one
      */
     @Schema(name = "ImportError")
     public record Error(String field, String code, String message, @Nullable String heading) {}

@@ -30,7 +30,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.multipart.MultipartFile;
 
-/** Bringing a spreadsheet, looking at what it holds, and importing it. */
+/** The pages for uploading a spreadsheet of organisations and previewing its import. */
 @Controller
 @RequestMapping("/actors/imports")
 class ImportPages {

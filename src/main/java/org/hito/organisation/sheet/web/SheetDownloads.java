@@ -21,7 +21,10 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PathVariable;
 
-/** The register as a file with the filter of its page, and the file to fill in. */
+/**
+ * Serves the spreadsheet downloads of the organisation register: the filtered export, the import template and the invalid
+ * rows of an import.
+ */
 @Controller
 class SheetDownloads {
 

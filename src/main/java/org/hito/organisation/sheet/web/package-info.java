@@ -1,3 +1,3 @@
-/** Importing and exporting the register over HTTP: pages that show what a file brings, files to download, and the same by API. */
+/** The pages, downloads and REST endpoints for importing and exporting the register of organisations. */
 @org.jspecify.annotations.NullMarked
 package org.hito.organisation.sheet.web;
