@@ -4,9 +4,10 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who does something: a person known by id, or the process itself.
+ * The user or process that performs an action.
  *
- * @param person who acts; for the process who caused it, or null where nobody did (timers, start of the application)
+ * @param person the user's id; for the process, the user who triggered it, or null if there is none (timers, application
+ *     startup)
  */
 public record Actor(Kind kind, @Nullable UUID person) {
 
@@ -17,7 +18,7 @@ public record Actor(Kind kind, @Nullable UUID person) {
 
     public static final Actor PROCESS = new Actor(Kind.PROCESS, null);
 
-    /** The process, moved by what somebody did. */
+    /** The process, triggered by an action of this user. */
     public static Actor processCausedBy(@Nullable UUID person) {
         return new Actor(Kind.PROCESS, person);
     }

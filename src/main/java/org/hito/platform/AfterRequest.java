@@ -9,8 +9,8 @@ import org.springframework.web.context.request.RequestAttributes;
 import org.springframework.web.context.request.RequestContextHolder;
 
 /**
- * What goes on record although what was asked for is refused: a transaction around it would take the entry back with all the rest, so it
- * waits until the request and its transactions have ended.
+ * Defers work until the request and its transactions have ended. Used for audit entries about rejected requests, which would
+ * otherwise be rolled back with the transaction.
  */
 public final class AfterRequest {
 
@@ -19,7 +19,7 @@ public final class AfterRequest {
 
     private AfterRequest() {}
 
-    /** Does it once the request has ended; at once where nothing could take it back. */
+    /** Runs the work after the request has ended, or immediately outside a request or transaction. */
     public static void then(Runnable work) {
         RequestAttributes request = RequestContextHolder.getRequestAttributes();
         if (request == null || !TransactionSynchronizationManager.isActualTransactionActive()) {
@@ -31,7 +31,10 @@ public final class AfterRequest {
         request.setAttribute(WORK, all, RequestAttributes.SCOPE_REQUEST);
     }
 
-    /** A refusal that a page tells beside what was typed. Whatever it tells on a page of its own is kept without this. */
+    /**
+     * Remembers a rejection that a page shows next to the user's input, so that it is logged. Rejections shown on an error
+     * page are logged without this call.
+     */
     public static void told(ProblemException refusal) {
         RequestAttributes request = RequestContextHolder.getRequestAttributes();
         if (request != null && refusal.refuses()) {
@@ -39,12 +42,12 @@ public final class AfterRequest {
         }
     }
 
-    /** The refusal that this request told and nobody has recorded. */
+    /** Returns and clears the rejection that this request showed but has not logged yet. */
     public static Optional<ProblemException> takeTold(RequestAttributes request) {
         return Optional.ofNullable((ProblemException) taken(request, TOLD));
     }
 
-    /** What waited for the end of this request. */
+    /** Returns and clears the deferred work of this request. */
     public static List<Runnable> takeWork(RequestAttributes request) {
         List<Runnable> all = waiting(request);
         taken(request, WORK);

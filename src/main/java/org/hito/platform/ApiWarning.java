@@ -1,8 +1,8 @@
 package org.hito.platform;
 
 /**
- * A doubt about an API request that succeeded. A response whose {@code warnings} have another type receives it only if that type has
- * a static method {@code from(ApiWarning)}.
+ * A warning about an API request that succeeded. A response whose {@code warnings} have another type receives it only if
+ * that type has a static method {@code from(ApiWarning)}.
  *
  * @param code a stable constant; more may be added
  */

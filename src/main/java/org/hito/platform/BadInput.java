@@ -2,7 +2,7 @@ package org.hito.platform;
 
 import org.springframework.http.HttpStatus;
 
-/** A parameter that cannot be read. */
+/** Thrown for an invalid request parameter (HTTP 400). */
 public class BadInput extends ProblemException {
 
     private final boolean byRule;
@@ -16,7 +16,7 @@ public class BadInput extends ProblemException {
         this.byRule = byRule;
     }
 
-    /** For what can be read well and a rule of the method does not allow. */
+    /** For input that is well-formed but violates a business rule. */
     public static BadInput byRule(String messageKey, Object... args) {
         return new BadInput(true, messageKey, args);
     }

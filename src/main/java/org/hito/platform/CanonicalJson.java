@@ -4,7 +4,7 @@ import java.io.IOException;
 import org.erdtman.jcs.JsonCanonicalizer;
 import tools.jackson.databind.JsonNode;
 
-/** JSON in one spelling (RFC 8785), so that equal content has an equal hash. */
+/** Writes canonical JSON (RFC 8785), so that equal content has an equal hash. */
 public final class CanonicalJson {
 
     private CanonicalJson() {}

@@ -6,8 +6,8 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * A colour that a community chooses, and what becomes of it where people read: as much darker or lighter as it takes for letters
- * on it, and for it on every ground of the pages, to keep a contrast of 4.5 (WCAG 2, AA).
+ * A community's brand colour and its variants. Each variant is darkened or lightened until text on it, and the colour on
+ * every page background, has a contrast ratio of at least 4.5 (WCAG 2, AA).
  */
 public record Colour(int red, int green, int blue) {
 
@@ -15,15 +15,15 @@ public record Colour(int red, int green, int blue) {
     public static final Colour WHITE = new Colour(255, 255, 255);
     private static final Colour BLACK = new Colour(0, 0, 0);
 
-    /** The ground that is worst for it, of those in {@code base.css}: for dark letters the darkest of the light ones. */
+    /** The backgrounds in {@code base.css} with the worst contrast: for dark text, the darkest of the light ones. */
     private static final Colour LIGHT_GROUND = new Colour(0xf1, 0xf0, 0xea);
 
     private static final Colour DARK_GROUND = new Colour(0x1b, 0x29, 0x2b);
 
-    /** The smaller letters of the public pages on their coloured head. */
+    /** The colour of small text on the coloured header of the public pages. */
     private static final Colour ON_DEEP = new Colour(0xb9, 0xd8, 0xd5);
 
-    /** Above the 4.5 of the rule: some buttons show their colour thinner than it is. */
+    /** Higher than the required 4.5, because some buttons show a paler shade of the colour. */
     private static final double READABLE = 5.7;
 
     private static final double STEP = 0.04;
@@ -43,22 +43,22 @@ public record Colour(int red, int green, int blue) {
         return String.format(Locale.ROOT, "#%02x%02x%02x", red, green, blue);
     }
 
-    /** As it is on light pages, on paper and in mails. */
+    /** The variant for light pages, print and emails. */
     public Colour onLight() {
         return towards(BLACK, it -> it.contrast(LIGHT_GROUND) >= READABLE && it.contrast(it.softOnLight()) >= READABLE);
     }
 
-    /** As it is on dark pages. */
+    /** The variant for dark pages. */
     public Colour onDark() {
         return towards(WHITE, it -> it.contrast(DARK_GROUND) >= READABLE && it.contrast(it.softOnDark()) >= READABLE);
     }
 
-    /** A ground for white letters. */
+    /** A background for white text. */
     public Colour deep() {
         return mixed(BLACK, 0.15).towards(BLACK, it -> it.contrast(ON_DEEP) >= READABLE);
     }
 
-    /** A ground for the colour itself. */
+    /** A pale background for text in this colour. */
     public Colour softOnLight() {
         return mixed(WHITE, 0.9);
     }
@@ -71,7 +71,7 @@ public record Colour(int red, int green, int blue) {
         return mixed(onDark ? WHITE : BLACK, 0.22);
     }
 
-    /** Letters on the light colour that dark pages have. */
+    /** The text colour on the light variant that dark pages use. */
     public Colour letters() {
         return mixed(BLACK, 0.8).towards(BLACK, it -> it.contrast(this) >= READABLE);
     }
@@ -101,7 +101,7 @@ public record Colour(int red, int green, int blue) {
         return (Math.max(one, two) + 0.05) / (Math.min(one, two) + 0.05);
     }
 
-    /** From 0 for black to 1 for white, as eyes see it. */
+    /** Relative luminance, from 0 for black to 1 for white. */
     public double luminance() {
         return 0.2126 * linear(red) + 0.7152 * linear(green) + 0.0722 * linear(blue);
     }

@@ -9,11 +9,11 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import org.springframework.stereotype.Component;
 
-/** Days of the community and the moments at which they begin and end, in its zone. */
+/** Converts between dates and instants in the community's time zone. */
 @Component
 public class CommunityCalendar {
 
-    /** Far enough for a timer that only a person ends. */
+    /** A due date for a timer that should never fire. */
     public static final Instant NEVER = Instant.parse("2999-12-31T00:00:00Z");
 
     private final CommunityProfile community;
@@ -28,12 +28,12 @@ public class CommunityCalendar {
         return community.zone();
     }
 
-    /** The country whose holidays count, by its code. */
+    /** The code of the country whose public holidays apply. */
     String holidays() {
         return community.holidays();
     }
 
-    /** On which the community rests, while others of its country work. */
+    /** The community's own days off, in addition to public holidays. */
     DaysOff daysOff() {
         return community.daysOff();
     }
@@ -46,7 +46,7 @@ public class CommunityCalendar {
         return moment.atZone(zone()).toLocalDate();
     }
 
-    /** The moment as the clocks of the community show it. */
+    /** The instant in the community's local time. */
     public OffsetDateTime at(Instant moment) {
         return moment.atZone(zone()).toOffsetDateTime();
     }
@@ -64,13 +64,13 @@ public class CommunityCalendar {
         return startOf(day.plusDays(1)).minusSeconds(1);
     }
 
-    /** Has the day not begun yet, neither here nor in UTC? */
+    /** Whether the day is in the future, both in the community's zone and in UTC. */
     public boolean ahead(LocalDate day) {
         return day.isAfter(today())
                 && day.isAfter(clock.instant().atZone(ZoneOffset.UTC).toLocalDate());
     }
 
-    /** Is the day over, here and in UTC alike? */
+    /** Whether the day is over, both in the community's zone and in UTC. */
     public boolean past(LocalDate day) {
         return day.isBefore(today())
                 && day.isBefore(clock.instant().atZone(ZoneOffset.UTC).toLocalDate());

@@ -9,8 +9,8 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.stereotype.Component;
 
 /**
- * Who the community is, wherever that is shown or reckoned with. What administrators decide on its page goes before the settings
- * of the installation; it is held in memory, because every page and every date asks for it.
+ * The community's name, logo, colour, time zone and holidays. Values that administrators set on the community page override
+ * the installation's configuration. They are cached in memory because every page and date calculation reads them.
  */
 @Component
 public class CommunityProfile {
@@ -27,7 +27,7 @@ public class CommunityProfile {
     public static final String NO_COUNTRY = "NO_HOLIDAYS";
     public static final String DAYS_OFF = "DAYS_OFF";
 
-    /** What it is called where nobody has said it. */
+    /** The default name of a community. */
     public static final String WITHOUT_NAME = "Comunidad Cluster";
 
     private final String configuredName;
@@ -44,7 +44,7 @@ public class CommunityProfile {
         this.held = new Held(Map.of(), zone, DaysOff.NONE);
     }
 
-    /** Takes over all that was decided, by the name of its setting. */
+    /** Replaces the cached values with the administrators' settings, keyed by setting name. */
     public void hold(Map<String, String> decided) {
         held = new Held(
                 Map.copyOf(decided),
@@ -60,12 +60,12 @@ public class CommunityProfile {
         return decided(NAME).orElse(configuredName);
     }
 
-    /** Where it is at work, or nothing. */
+    /** The community's territory, or an empty string. */
     public String territory() {
         return decided(TERRITORY).orElse("");
     }
 
-    /** Its name, and where it is at work unless the name says so already. */
+    /** The name, followed by the territory unless the name already contains it. */
     public String place() {
         String territory = territory();
         return name().toLowerCase(Locale.ROOT).contains(territory.toLowerCase(Locale.ROOT))
@@ -73,17 +73,17 @@ public class CommunityProfile {
                 : name() + " · " + territory;
     }
 
-    /** File name of its logo, or nothing. */
+    /** The file name of the logo, or an empty string. */
     public String logo() {
         return decided(LOGO).orElse("");
     }
 
-    /** Its colour, where it is not that of Hito. */
+    /** The community's colour; empty if it uses Hito's default. */
     public Optional<Colour> colour() {
         return decided(COLOUR).flatMap(Colour::read).filter(it -> !it.equals(Colour.OF_HITO));
     }
 
-    /** Its colour, or that of Hito, as it can be read on white. */
+    /** The community's colour, or Hito's default, adjusted to be readable on white. */
     public Colour onPaper() {
         return colour().orElse(Colour.OF_HITO).onLight();
     }
@@ -106,7 +106,7 @@ public class CommunityProfile {
         return decided(HOLIDAYS).orElse(COLOMBIA);
     }
 
-    /** On which it rests while others of its country work. */
+    /** The community's own days off, in addition to public holidays. */
     DaysOff daysOff() {
         return held.daysOff;
     }

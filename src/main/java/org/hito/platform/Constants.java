@@ -3,7 +3,7 @@ package org.hito.platform;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Constants that a caller names, spelt as they are in the code; {@link BadInput} for any other word. */
+/** Parses an enum constant from its exact name. Throws {@link BadInput} for an unknown name. */
 public final class Constants {
 
     private Constants() {}
@@ -15,7 +15,7 @@ public final class Constants {
                 .orElseThrow(() -> new BadInput("problem.bad-input"));
     }
 
-    /** Null for a filter that is left out or empty. */
+    /** Returns null if the name is null or empty, as for an omitted filter. */
     public static <E extends Enum<E>> @Nullable E ifNamed(E[] among, @Nullable String name) {
         return name == null || name.isEmpty() ? null : of(among, name);
     }

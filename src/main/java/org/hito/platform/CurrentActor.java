@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Knows who is acting on this thread: the signed-in person, or the process where nobody is. */
+/** Provides the acting user of this thread: the signed-in user, or the process if no user is signed in. */
 @Component
 public class CurrentActor {
 
@@ -23,7 +23,7 @@ public class CurrentActor {
                 : Actor.PROCESS;
     }
 
-    /** The acting person, or who caused the process to act; {@link NotAllowed} where nobody is signed in. */
+    /** Returns the acting user, or the user who triggered the process. Throws {@link NotAllowed} if no user is signed in. */
     public UUID person() {
         UUID person = get().person();
         if (person == null) {
@@ -32,12 +32,12 @@ public class CurrentActor {
         return person;
     }
 
-    /** Runs what follows by itself from what a person did: the process acts, caused by that person. */
+    /** Runs an automatic consequence of a user's action as the process, triggered by that user. */
     public <T> T asProcess(Supplier<T> work) {
         return as(Actor.processCausedBy(get().person()), work);
     }
 
-    /** Runs the work in the name of somebody else than the signed-in person: demonstration data, timers, tests. */
+    /** Runs the work as another user. For demo data, timers and tests. */
     public <T> T as(Actor actor, Supplier<T> work) {
         Actor before = substituted.get();
         substituted.set(actor);

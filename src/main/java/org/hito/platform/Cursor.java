@@ -11,7 +11,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Sort key of the last row of a page, opaque outside. */
+/** A pagination cursor: the sort key of the last row of a page, opaque to clients. */
 public record Cursor(List<String> parts) {
 
     private static final String SEPARATOR = "\u001f";
@@ -20,7 +20,7 @@ public record Cursor(List<String> parts) {
         return new Cursor(java.util.Arrays.stream(parts).map(String::valueOf).toList());
     }
 
-    /** Reads {@code ?after=}; {@link BadInput} for anything that is not a key of that many parts. */
+    /** Parses {@code ?after=}. Throws {@link BadInput} unless it is a cursor with that number of parts. */
     public static @Nullable Cursor parse(@Nullable String encoded, int parts) {
         if (encoded == null || encoded.isEmpty()) {
             return null;

@@ -11,8 +11,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Days on which the community does not work beside the holidays of its country: one a line, {@code 15/08} for every year or
- * {@code 24/12/2027} for one, and its name behind.
+ * The community's days off in addition to public holidays. The text format has one day per line, {@code 15/08} for every
+ * year or {@code 24/12/2027} for one year, followed by its name.
  */
 public record DaysOff(Set<MonthDay> everyYear, Set<LocalDate> once) {
 
@@ -20,7 +20,7 @@ public record DaysOff(Set<MonthDay> everyYear, Set<LocalDate> once) {
 
     private static final Pattern DAY = Pattern.compile("(\\d{1,2})/(\\d{1,2})(?:/(\\d{4}))?(?:\\s.*)?");
 
-    /** @throws BadInput naming every line that is no day */
+    /** @throws BadInput listing every line that is not a valid day */
     public static DaysOff read(String text) {
         Set<MonthDay> everyYear = new HashSet<>();
         Set<LocalDate> once = new HashSet<>();

@@ -9,8 +9,9 @@ import org.springframework.web.context.request.RequestAttributes;
 import org.springframework.web.context.request.RequestContextHolder;
 
 /**
- * The implausible values that the current request has stored. A form page rolls the request back and asks the user to confirm them.
- * The API accepts the request and lists them as {@code warnings}. Outside a request they are dropped.
+ * Collects warnings about implausible values that the current request has stored. A form page rolls the request back and
+ * asks the user to confirm them. The API accepts the request and lists them as {@code warnings}. Outside a request they are
+ * dropped.
  */
 @Component
 public class Doubts {

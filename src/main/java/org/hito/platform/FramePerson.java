@@ -3,13 +3,13 @@ package org.hito.platform;
 import java.util.List;
 import java.util.Optional;
 
-/** Whoever knows the people implements this, so that the frame of every page can name the one signed in. */
+/** Supplies the signed-in user for the page layout. Implemented by the module that manages users. */
 public interface FramePerson {
     Optional<Person> current();
 
     /**
-     * @param roles names of roles such as {@code DIRECTOR}, spoken through the texts {@code Role.<NAME>}
-     * @param guest whether the person sees some things of its own only, and of the menu what names one of its roles
+     * @param roles role names such as {@code DIRECTOR}, translated by the message keys {@code Role.<NAME>}
+     * @param guest whether the user sees only some of their own data, and only the menu entries that name one of their roles
      */
     record Person(String displayName, List<String> roles, boolean guest) {}
 }

@@ -5,7 +5,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 
-/** Ids are opaque to callers: one that cannot be ours is simply unknown. */
+/** Parses ids from requests. Ids are opaque to clients, so a malformed id is treated as not found. */
 public final class Ids {
 
     private static final int LONGEST = 36;
@@ -26,19 +26,20 @@ public final class Ids {
         return of(id, "problem.initiative-not-found");
     }
 
-    /** A filter of a list: {@link Optional#empty} where it names nothing that can be ours, so that nothing is found. */
+    /** Parses a list filter. Returns {@link Optional#empty} for a malformed id, which matches nothing. */
     public static Optional<Filter> filter(@Nullable String id) {
         return id == null || id.isEmpty() ? Optional.of(Filter.NONE) : find(id).map(Filter::new);
     }
 
-    /** @param id null leaves the side open */
+    /** @param id null for no filter */
     public record Filter(@Nullable UUID id) {
 
         static final Filter NONE = new Filter(null);
     }
 
     public static Optional<UUID> find(String id) {
-        // most of what histories ask about is words, and an exception for each costs more than their sentence
+        // history pages mostly pass plain text here, and an exception for each value costs more than rendering the
+        // entry
         if (id.length() > LONGEST || StringUtils.countOccurrencesOf(id, "-") != DASHES) {
             return Optional.empty();
         }

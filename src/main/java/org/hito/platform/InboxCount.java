@@ -1,6 +1,6 @@
 package org.hito.platform;
 
-/** Whoever keeps the open tasks implements this, so that the frame of every page can count those of the person signed in. */
+/** Counts the signed-in user's open tasks for the page layout. Implemented by the module that stores the tasks. */
 public interface InboxCount {
     int ofCurrentPerson();
 }

@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Map;
 import org.springframework.http.HttpStatus;
 
-/** Data that cannot be taken as they are, told to every caller in one shape: all that is wrong at once. */
+/** A validation failure (HTTP 422). Reports all errors at once, in the same format for every caller. */
 public abstract class InvalidData extends ProblemException {
 
     /**
      * @param field dotted path with {@code [n]} for rows
-     * @param code one of the codes of a refused form
-     * @param message how to mend it, in the reader's language
+     * @param code one of the form validation codes
+     * @param message how to correct it, in the user's language
      */
     public record Error(String field, String code, String message) {}
 
@@ -25,7 +25,7 @@ public abstract class InvalidData extends ProblemException {
         return errors;
     }
 
-    /** Whoever mistyped something was refused nothing; a rule that refuses an answer says so. */
+    /** A typing mistake is not logged as a rejection. Errors caused by a business rule override this. */
     @Override
     public boolean refuses() {
         return false;

@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * The clock of the application: UTC, cut to the microseconds that the database keeps. It stands still at another moment
- * only while the demonstration is made and in tests, and whoever keeps a clock of its own (the engine) follows. Whoever reads the
- * past has the time of that day.
+ * The application's clock: UTC, truncated to the microseconds that the database stores. Tests and demo data generation can
+ * fix it at another instant, and components with their own clock (the engine) follow. A thread that reads as of a past date
+ * gets that time.
  */
 @Component
 public class MovableClock extends Clock {
@@ -24,7 +24,7 @@ public class MovableClock extends Clock {
     private final List<Consumer<@Nullable Instant>> followers = new CopyOnWriteArrayList<>();
     private volatile @Nullable Instant standing;
 
-    /** From now on it is this moment, until it is moved again or released. */
+    /** Fixes the clock at this instant until it is moved again or released. */
     public void moveTo(Instant moment) {
         standing = moment;
         followers.forEach(follower -> follower.accept(moment));
@@ -34,18 +34,18 @@ public class MovableClock extends Clock {
         moveTo(instant().plus(by));
     }
 
-    /** Back to the time of day. */
+    /** Returns to the system time. */
     public void release() {
         standing = null;
         followers.forEach(follower -> follower.accept(null));
     }
 
-    /** Tells the follower each moment the clock is moved to, and null when it is released. */
+    /** Registers a listener that receives each instant the clock is moved to, and null when it is released. */
     public void follow(Consumer<@Nullable Instant> follower) {
         followers.add(follower);
     }
 
-    /** Where it stands for everybody, or null while it goes. */
+    /** The instant at which the clock is fixed, or null if it is running. */
     public @Nullable Instant standing() {
         return standing;
     }
@@ -56,7 +56,7 @@ public class MovableClock extends Clock {
         return past == null ? present() : past;
     }
 
-    /** What it is for those who read the past as well. */
+    /** The current instant, ignoring the thread's as-of date. */
     public Instant present() {
         Instant moment = standing;
         return moment == null ? SYSTEM.instant() : moment;

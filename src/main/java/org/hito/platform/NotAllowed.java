@@ -2,7 +2,7 @@ package org.hito.platform;
 
 import org.springframework.http.HttpStatus;
 
-/** The object is visible to the caller, the act is not allowed. */
+/** Thrown if the caller can see the object but may not perform the action (HTTP 403). */
 public class NotAllowed extends ProblemException {
 
     public NotAllowed(String messageKey, Object... args) {

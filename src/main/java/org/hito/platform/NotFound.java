@@ -2,7 +2,7 @@ package org.hito.platform;
 
 import org.springframework.http.HttpStatus;
 
-/** Unknown, or not visible to the caller: the two are told apart by nobody. */
+/** Thrown if an object does not exist or is not visible to the caller (HTTP 404). The two cases look the same. */
 public class NotFound extends ProblemException {
 
     public NotFound(String messageKey, Object... args) {

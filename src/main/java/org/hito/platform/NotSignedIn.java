@@ -2,7 +2,7 @@ package org.hito.platform;
 
 import org.springframework.http.HttpStatus;
 
-/** Nobody is signed in, or what was shown to sign in is not good. */
+/** Thrown if no user is signed in or the credentials are invalid (HTTP 401). */
 public class NotSignedIn extends ProblemException {
 
     private final String challenge;

@@ -2,7 +2,7 @@ package org.hito.platform;
 
 import org.jspecify.annotations.Nullable;
 
-/** Size of a page: 1..200, 50 where the caller names none. */
+/** Validates the page size of a list: 1 to 200, 50 by default. */
 public final class PageLimit {
 
     public static final int DEFAULT = 50;

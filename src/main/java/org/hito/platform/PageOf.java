@@ -6,7 +6,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** One page of a list that is paged by key: the items and, if there are more, the opaque key behind which they begin. */
+/** One page of a keyset-paginated list: the items and, if there are more, the opaque cursor of the next page. */
 public record PageOf<T>(List<T> items, @Nullable String next) {
 
     public static <T> PageOf<T> empty() {
@@ -22,7 +22,7 @@ public record PageOf<T>(List<T> items, @Nullable String next) {
         return new PageOf<>(items, key.apply(items.get(limit - 1)).encoded());
     }
 
-    /** A page of a short list that is at hand as a whole; {@code key} is what rows are told apart by. */
+    /** Returns a page of a short list that is fully in memory. {@code key} identifies a row. */
     public static <T> PageOf<T> of(List<T> all, @Nullable String after, int limit, Function<T, ?> key) {
         Cursor cursor = Cursor.parse(after, 1);
         List<T> rows = all.stream()
@@ -34,14 +34,14 @@ public record PageOf<T>(List<T> items, @Nullable String next) {
         return cut(rows, limit, it -> Cursor.of(key.apply(it)));
     }
 
-    /** The rows of all pages, each page read when its turn comes. */
+    /** Streams the rows of all pages, loading each page lazily. */
     public static <T> Stream<T> all(Function<@Nullable String, PageOf<T>> read) {
         return Stream.iterate(Optional.of(read.apply(null)), Optional::isPresent, it -> it.map(PageOf::next)
                         .map(read))
                 .flatMap(it -> it.orElseThrow().items().stream());
     }
 
-    /** For what is said better of all rows at once. */
+    /** Maps all items at once, for conversions that are better done in bulk. */
     public <R> PageOf<R> with(Function<List<T>, List<R>> said) {
         return new PageOf<>(said.apply(items), next);
     }

@@ -3,7 +3,7 @@ package org.hito.platform;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** The moment as of which this thread reads; none while it reads what holds now. */
+/** Holds the as-of time at which this thread reads data; null while it reads current data. */
 public final class PastMoment {
 
     private static final ThreadLocal<@Nullable Instant> READ = new ThreadLocal<>();
@@ -14,7 +14,7 @@ public final class PastMoment {
         return READ.get();
     }
 
-    /** Whoever sets one takes it away again. */
+    /** The caller must clear the value afterwards by setting null. */
     public static void set(@Nullable Instant moment) {
         if (moment == null) {
             READ.remove();

@@ -38,16 +38,16 @@ import org.thymeleaf.ITemplateEngine;
 import org.thymeleaf.context.Context;
 
 /**
- * Prints templates as tagged PDF (PDF/UA-1, so that a screen reader follows it) with its letters embedded: Figtree, Noto Sans
- * for letters that Figtree lacks, and Noto Emoji for what people type on their phones. The same sheet gives the same bytes. Nothing outside the template is ever fetched.
+ * Renders templates as tagged PDFs (PDF/UA-1, for screen readers) with embedded fonts: Figtree, Noto Sans for characters
+ * that Figtree lacks, and Noto Emoji. The same input gives the same bytes. External resources are never fetched.
  */
 @Component
 public class PdfPrinter {
 
-    /** Without a version: the same sheet is to give the same bytes after an update as well. */
+    /** Has no version, so that the same input still gives the same bytes after an upgrade. */
     private static final String PRODUCER = "Hito";
 
-    /** A template with this element asks for {@link PdfLastPage}. */
+    /** A template with this element enables {@link PdfLastPage}. */
     private static final String BALANCED = "<style id=\"compact\">";
 
     private static final Pattern NOT_XML =
@@ -55,7 +55,10 @@ public class PdfPrinter {
 
     private final ITemplateEngine templates;
 
-    /** By all that each is made of: a proof has many papers, hardly any of which changes. Java forgets them where it needs the room. */
+    /**
+     * Rendered PDFs by the hash of their input: a proof contains many documents, which rarely change. The JVM evicts them
+     * when memory is low.
+     */
     private final Map<String, byte[]> printed = new ConcurrentReferenceHashMap<>();
 
     PdfPrinter(ITemplateEngine templates) {
@@ -67,7 +70,7 @@ public class PdfPrinter {
         return print(sheet, page -> {});
     }
 
-    /** @param begun takes the number of each page when it begins to be drawn, the first one 0 */
+    /** @param begun receives the zero-based number of each page when its rendering starts */
     public byte[] print(PdfSheet sheet, IntConsumer begun) {
         String page = templates.process(sheet.template(), new Context(sheet.language(), sheet.values()));
         String all = Sha256.hex(sheet.id() + " " + sheet.at() + " " + sheet.archival() + " " + page);
@@ -141,12 +144,12 @@ public class PdfPrinter {
         return renderer;
     }
 
-    /** A picture that stands in the template itself is nothing from outside. */
+    /** An image embedded in the template is not an external resource. */
     private static boolean isPicture(@Nullable String address) {
         return address != null && address.startsWith("data:image/png;base64,");
     }
 
-    /** Lines end between words; what the library and Java know of lines would cut an hour at its colon. */
+    /** Breaks lines only between words. The default rules of the library and of Java would split a time at its colon. */
     private static final class BetweenWords implements FSTextBreaker {
 
         private String text = "";
@@ -174,7 +177,7 @@ public class PdfPrinter {
         builder.useFont(letters(file), family, weight, style, true);
     }
 
-    /** Read only where a text has letters that no other has. */
+    /** Adds a fallback font, which is loaded only for characters that no other font has. */
     private static void lastResort(PdfRendererBuilder builder, String family, String file) {
         builder.useFont(letters(file), family, 400, FontStyle.NORMAL, true, EnumSet.of(FSFontUseCase.FALLBACK_FINAL));
     }
@@ -190,7 +193,7 @@ public class PdfPrinter {
         return at;
     }
 
-    /** What the library would take from the clock. */
+    /** The PDF's file identifier, which the library would otherwise derive from the clock. */
     private static COSArray identifier(PdfSheet sheet) {
         COSString id = new COSString(ByteBuffer.allocate(Long.BYTES * 2)
                 .putLong(sheet.id().getMostSignificantBits())

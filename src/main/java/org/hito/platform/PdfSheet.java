@@ -6,11 +6,12 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * What is to be printed. The same sheet always gives the same bytes, so nothing in it may be read from the clock.
+ * The input for rendering one PDF. The same input always gives the same bytes, so nothing in it may be read from the clock.
  *
- * @param template XHTML below {@code templates/}; its {@code html} names a language, its {@code title} is the title of the document
- * @param id of the document; another language of it is another document
- * @param at when it was made, as its properties tell
+ * @param template an XHTML file under {@code templates/}; its {@code html} element declares the language and its
+ *     {@code title} is the document's title
+ * @param id the document's id; each language is a separate document
+ * @param at the creation time in the PDF's properties
  * @param archival whether it must also conform to PDF/A-2a
  */
 public record PdfSheet(

@@ -2,7 +2,7 @@ package org.hito.platform;
 
 import java.util.UUID;
 
-/** What an authenticated principal tells about its person. */
+/** An authenticated principal that exposes its person's id. */
 public interface PersonPrincipal {
     UUID personId();
 }

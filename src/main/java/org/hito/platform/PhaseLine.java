@@ -6,17 +6,17 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The way of an initiative through its phases, each closed by a milestone, ready to be drawn with today's mark on it. */
+/** An initiative's progress through its phases and their milestones, prepared for drawing as a line with a marker for today. */
 public record PhaseLine(List<Leg> legs, boolean late) {
-    /** Bounds that keep today's flag clear of the stones on both sides. */
+    /** Limits that keep today's marker clear of the milestone symbols on both sides. */
     private static final int LEAST = 5;
 
     private static final int MOST = 85;
 
     /**
-     * What is known of a phase: its name, its milestone's status and round, and the two dates of the milestone.
+     * A phase: its name, and its milestone's status, round, planned date and decision date.
      *
-     * @param elsewhere whether the milestone was decided before the initiative came here
+     * @param elsewhere whether the milestone was decided before the initiative was imported into Hito
      */
     public record Step(
             String phase,
@@ -26,7 +26,7 @@ public record PhaseLine(List<Leg> legs, boolean late) {
             @Nullable LocalDate decided,
             boolean elsewhere) {}
 
-    /** @param walked how much of the way to the milestone lies behind, 0 to 100 */
+    /** @param walked the progress towards the milestone, 0 to 100 */
     public record Leg(Step step, int number, State state, int walked, boolean late) {
         public String numeral() {
             return List.of("I", "II", "III", "IV").get(number - 1);
@@ -61,7 +61,10 @@ public record PhaseLine(List<Leg> legs, boolean late) {
         return new PhaseLine(legs, legs.stream().anyMatch(Leg::late));
     }
 
-    /** Between an approval and the start of what follows, the way goes on behind the milestone. */
+    /**
+     * Returns the phase to draw as running. Between a milestone's approval and the start of the next phase, that is the next
+     * phase.
+     */
     private static @Nullable String running(List<Step> steps, @Nullable String current) {
         boolean behind = false;
         for (Step step : steps) {

@@ -2,10 +2,10 @@ package org.hito.platform;
 
 import java.util.regex.Pattern;
 
-/** One spelling for all of a name that differ in case, accents, spaces or punctuation only. */
+/** Normalises names, so that those differing only in case, accents, spaces or punctuation are equal. */
 public final class PlainName {
 
-    /** Behind a plain name, what the firm is in law; for Java and for PostgreSQL. */
+    /** Matches the legal form at the end of a normalised firm name. Valid in both Java and PostgreSQL. */
     public static final String LEGAL_FORM =
             "( (s a( s)?|sas?|ltda|limitada|e u|eu|esp|e s p|bic|s c a|s en c( s| a)?|y cia|cia|en liquidacion))+$";
 
@@ -13,12 +13,12 @@ public final class PlainName {
 
     private PlainName() {}
 
-    /** In small letters, words apart by one space. */
+    /** Returns the name in lower case, with single spaces between words. */
     public static String of(String name) {
         return BETWEEN_WORDS.matcher(SearchWords.whole(name)).replaceAll(" ").strip();
     }
 
-    /** With and without its legal form it is the same firm. */
+    /** Also removes the legal form, which does not distinguish firms. */
     public static String withoutLegalForm(String name) {
         String plain = of(name);
         String bare = plain.replaceFirst(LEGAL_FORM, "");

@@ -4,8 +4,8 @@ import java.util.Map;
 import org.springframework.http.HttpStatus;
 
 /**
- * A refusal that its reader can act on: a stable problem type, an HTTP status, and a sentence from {@code i18n} that says
- * how to mend it. The same case is a problem document on {@code /api} and a friendly page elsewhere.
+ * The base class of errors that the user can act on. Each has a stable problem type, an HTTP status, and a message from
+ * {@code i18n} that explains how to fix it. It becomes a problem document under {@code /api} and an error page elsewhere.
  */
 public abstract class ProblemException extends RuntimeException {
 
@@ -16,12 +16,12 @@ public abstract class ProblemException extends RuntimeException {
         this.args = args.clone();
     }
 
-    /** Kebab-case name behind {@code urn:hito:problem:}. */
+    /** The kebab-case name that follows {@code urn:hito:problem:}. */
     public abstract String type();
 
     public abstract HttpStatus status();
 
-    /** Key of the sentence in {@code i18n}. */
+    /** The message key in {@code i18n}. */
     public String messageKey() {
         return String.valueOf(getMessage());
     }
@@ -30,17 +30,17 @@ public abstract class ProblemException extends RuntimeException {
         return args.clone();
     }
 
-    /** What was wrong, for the record: never what was typed. */
+    /** Describes the error for the audit log. Never contains user input. */
     public String detail() {
         return messageKey();
     }
 
-    /** Whether anything was kept from whoever asked; otherwise it is no refusal to put on record. */
+    /** Whether the caller was denied something. If not, the error is not logged as a rejection. */
     public boolean refuses() {
         return true;
     }
 
-    /** Whether a rule of the method gives it: it is put on record whatever its status. */
+    /** Whether a business rule caused the error. If so, it is logged regardless of its status. */
     public boolean isByRule() {
         return false;
     }

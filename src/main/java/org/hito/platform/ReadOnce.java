@@ -16,8 +16,8 @@ import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.context.request.ServletRequestAttributes;
 
 /**
- * What a page asks for many times is read once for it. Only while something is looked at: an act may change what it has read,
- * and asks again. Others read what is answered here too, so nobody can change a list, set or map of it.
+ * A request-scoped cache for data that a page reads repeatedly. It is active only for read-only requests, because a command
+ * may change what it has read. Cached values are shared, so lists, sets and maps are returned unmodifiable.
  */
 public final class ReadOnce {
 
@@ -60,7 +60,7 @@ public final class ReadOnce {
         }
     }
 
-    /** @param of who asks, and about what; two that are alike are given the same answer */
+    /** @param of the cache key, which identifies the caller and the query; equal keys get the same result */
     @SuppressWarnings("unchecked")
     public static <T> T read(Record of, Supplier<T> source) {
         RequestAttributes page = page();
@@ -76,10 +76,10 @@ public final class ReadOnce {
     }
 
     /**
-     * Several at once; only those are read that nobody has asked for yet, by {@link #read} of an optional one or here.
+     * Reads several values at once, loading only those not yet cached by this method or by a {@link #read} of an optional.
      *
-     * @param of who asks for one of them
-     * @param id by which one of them is known
+     * @param of creates the cache key of an id
+     * @param id returns the id of a value
      */
     @SuppressWarnings("unchecked")
     public static <K, T> List<T> all(
@@ -118,12 +118,12 @@ public final class ReadOnce {
         return CACHED + of.getClass().getName() + of + "@" + PastMoment.read();
     }
 
-    /** Whether somebody looks at a page, so that reading more at once spares reading again. */
+    /** Whether the cache is active, so that prefetching saves later queries. */
     public static boolean isOn() {
         return page() != null;
     }
 
-    /** The page that is looked at, or null where something is done. */
+    /** Returns the current request if it is read-only, otherwise null. */
     static @Nullable RequestAttributes page() {
         return RequestContextHolder.getRequestAttributes() instanceof ServletRequestAttributes request
                         && request.getRequest().getAttribute(WRITING) == null

@@ -3,23 +3,26 @@ package org.hito.platform;
 import java.time.Instant;
 import java.util.List;
 
-/** Keeps refusals on record, in a transaction of its own that begins after the refused one has ended. */
+/** Logs rejected requests, in a separate transaction that begins after the rejected one has ended. */
 public interface RefusalLog {
 
     /**
      * @param problem kebab-case problem type
      * @param method HTTP method
-     * @param path path asked for, without its query
-     * @param detail what was wrong, never what was typed
-     * @param figures what its sentence tells beside words, in the order of its places; none where it has no such places
-     * @param origin network address that it came from
+     * @param path the requested path, without its query
+     * @param detail what was wrong; never user input
+     * @param figures the non-text arguments of the error message, in placeholder order; empty if it has none
+     * @param origin the client's network address
      */
     void refused(String problem, String method, String path, String detail, List<Object> figures, String origin);
 
-    /** How many refusals a summary stands for, and when the first and the last of them happened. */
+    /** The number of rejections that a summary covers, and the times of the first and the last. */
     record Repeats(int count, Instant since, Instant until) {}
 
-    /** One entry for refusals that have no entries of their own. The other parameters describe the first of them. */
+    /**
+     * Writes one summary entry for rejections that are not logged individually. The other parameters describe the first of
+     * them.
+     */
     void summarised(
             String problem,
             String method,

@@ -21,22 +21,22 @@ import tools.jackson.databind.JavaType;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Reads rows as records, each part from the column of its name: {@code spentOn} from {@code spent_on}. A list comes from an
- * array or from JSON. A record in a record comes from JSON too, or from columns of its own: {@code settled} from
- * {@code settled_by} and {@code settled_at}; it is null where all of them are. Spring's own mapping knows none of this, and
- * asks the driver in vain for each moment.
+ * Maps rows to records by column name: {@code spentOn} from {@code spent_on}. A list is read from an array or from JSON. A
+ * nested record is read from JSON or from prefixed columns ({@code settled} from {@code settled_by} and {@code settled_at}),
+ * and is null if all of them are. Spring's own mapper supports none of this, and makes a failing driver call for every
+ * timestamp.
  */
 public final class Rows<T extends Record> implements RowMapper<T> {
 
     private static final JsonMapper JSON = JsonMapper.shared();
 
-    /** Looking into a record takes longer than reading its rows. */
+    /** Mappers are cached, because reflecting on a record takes longer than reading its rows. */
     private static final Map<Class<?>, Rows<?>> KNOWN = new ConcurrentHashMap<>();
 
     /**
-     * @param own how to read it from columns of its own, null for what is no record
+     * @param own the mapper for a nested record with its own columns; null for other types
      * @param empty whether it may be null
-     * @param simple whether the driver reads it as it is
+     * @param simple whether the driver reads it without conversion
      */
     private record Part(String column, JavaType type, @Nullable Rows<?> own, boolean empty, boolean simple) {}
 
@@ -115,7 +115,7 @@ public final class Rows<T extends Record> implements RowMapper<T> {
         return value == null ? JSON.convertValue(value, type) : json(value.toString(), type);
     }
 
-    /** Of what is no JSON any more, a list is shown empty and a record as one that says nothing. */
+    /** Invalid JSON is shown as an empty list or an empty record. */
     private static @Nullable Object json(String text, JavaType type) {
         try {
             return JSON.readValue(text, type);
@@ -124,7 +124,7 @@ public final class Rows<T extends Record> implements RowMapper<T> {
         }
     }
 
-    /** By its own name: programs may know a constant by another one. */
+    /** Finds an enum constant by its Java name, which may differ from its name in the API. */
     private static @Nullable Object constant(Part part, @Nullable String name) {
         if (name == null) {
             return null;

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import org.postgresql.PGStatement;
 import org.springframework.jdbc.support.SqlValue;
 
-/** What somebody types into a search box, as patterns for texts that are kept in lower case and without accents. */
+/** Converts search input into SQL patterns for text that is stored in lower case and without accents. */
 public final class SearchWords {
 
     private static final int LONGEST = 100;
@@ -22,7 +22,7 @@ public final class SearchWords {
 
     private SearchWords() {}
 
-    /** One {@code LIKE} pattern a word, all of which must be met. */
+    /** Returns one {@code LIKE} pattern per word. All of them must match. */
     public static String[] patterns(String typed) {
         return Arrays.stream(plain(typed).split("\\s+"))
                 .filter(word -> !word.isEmpty())
@@ -31,8 +31,8 @@ public final class SearchWords {
     }
 
     /**
-     * The {@link #patterns} as the value of a statement, which is then planned for these words. A plan that PostgreSQL keeps takes all
-     * words to be rare, and for a common one gathers every row before it takes the first.
+     * The {@link #patterns} as a statement parameter that forces a custom query plan. PostgreSQL's cached plan assumes that
+     * all words are rare, and for a common word collects every row before returning the first.
      */
     public static SqlValue all(String typed) {
         String[] patterns = patterns(typed);
@@ -47,22 +47,25 @@ public final class SearchWords {
 
             @Override
             public void cleanup() {
-                // the patterns hold nothing that is to be given back
+                // there are no resources to release
             }
         };
     }
 
-    /** A text in a {@code LIKE} pattern, where none of its signs stands for others. */
+    /** Escapes the wildcards of a text for use in a {@code LIKE} pattern. */
     public static String literally(String text) {
         return text.replace("\\", "\\\\").replace("%", "\\%").replace("_", "\\_");
     }
 
-    /** The one of {@link #patterns} that fits the fewest texts, as far as its length tells: no index takes {@code LIKE ALL}. */
+    /**
+     * The longest, and so probably most selective, of the {@link #patterns}. Needed because no index supports {@code LIKE
+     * ALL}.
+     */
     public static String longest(String typed) {
         return telling(typed).stream().findFirst().orElse("%");
     }
 
-    /** The longest few of them, in that order: they tell most, and each costs a look through an index. */
+    /** The few longest patterns, longest first. They are the most selective, and each costs an index scan. */
     public static List<String> telling(String typed) {
         return Arrays.stream(patterns(typed))
                 .sorted(Comparator.comparingInt(String::length).reversed())
@@ -71,14 +74,14 @@ public final class SearchWords {
     }
 
     /**
-     * The column as a statement holds it against that one of {@link #patterns}. An index of trigrams knows nothing of fewer than three
-     * letters, and a plan that was kept from longer words would read all of it for them.
+     * The column expression to compare with one of the {@link #patterns}. It bypasses the trigram index for words of fewer
+     * than three letters, for which a plan cached from longer words would scan the whole index.
      */
     public static String against(String column, String pattern) {
         return isIndexed(pattern) ? column : "(" + column + " || '')";
     }
 
-    /** Whether an index of trigrams knows anything of that one of {@link #patterns}. */
+    /** Whether a trigram index can be used for this one of the {@link #patterns}. */
     public static boolean isIndexed(String pattern) {
         return TRIGRAM.matcher(pattern).find();
     }
@@ -88,7 +91,7 @@ public final class SearchWords {
         return whole(typed.length() > LONGEST ? typed.substring(0, LONGEST) : typed);
     }
 
-    /** The same of a text that is longer than what people type. */
+    /** Like {@link #plain}, but without the length limit for search input. */
     public static String whole(String text) {
         return ACCENT.matcher(Normalizer.normalize(text, Normalizer.Form.NFD))
                 .replaceAll("")
@@ -96,7 +99,7 @@ public final class SearchWords {
                 .strip();
     }
 
-    /** The same of a text in the database that is kept as it was written, as SQL; indexes spell it the same. */
+    /** The SQL expression that normalises a stored text in the same way. Indexes use the identical expression. */
     public static String plainSql(String text) {
         return "lower(regexp_replace(normalize(" + text + ", NFD), '[\\u0300-\\u036F]', '', 'g'))";
     }

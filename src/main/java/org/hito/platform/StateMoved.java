@@ -2,7 +2,7 @@ package org.hito.platform;
 
 import org.springframework.http.HttpStatus;
 
-/** The state has moved on since the caller looked. */
+/** Thrown if the state has changed since the caller read it (HTTP 409). */
 public class StateMoved extends ProblemException {
 
     private final boolean slip;
@@ -16,7 +16,10 @@ public class StateMoved extends ProblemException {
         this.slip = slip;
     }
 
-    /** For what stands so already, a day that cannot be, and two who wrote at once: nothing was kept from whoever asked. */
+    /**
+     * A conflict that is not logged as a rejection: the change was already made, a date is impossible, or two users wrote at
+     * the same time.
+     */
     public static StateMoved slip(String messageKey, Object... args) {
         return new StateMoved(true, messageKey, args);
     }

@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.web.context.request.RequestAttributes;
 
 /**
- * Words of the database, of which the code knows all that there are. Whoever owns the database can write others. While something is only
- * looked at, nothing or the last known word stands in for such a one, since nothing follows from it, and the page tells what is written
- * there; an act is refused.
+ * Parses enum values read from the database, where the database owner may have written unknown ones. A read-only page
+ * substitutes an empty value or the last constant, which has no consequences, and shows the stored text. A command is
+ * rejected.
  */
 public final class StoredWord {
 
@@ -23,20 +23,20 @@ public final class StoredWord {
         return known(words, word).orElseGet(() -> instead(word, known[known.length - 1]));
     }
 
-    /** The word, for whoever finds something better than the last one to show instead. */
+    /** Returns empty for an unknown value, for callers that have a better fallback than the last constant. */
     public static <E extends Enum<E>> Optional<E> known(Class<E> words, @Nullable String word) {
         return Arrays.stream(words.getEnumConstants())
                 .filter(it -> it.name().equals(word))
                 .findFirst();
     }
 
-    /** What of the database this page could not read, as it stands there. */
+    /** The raw database values that this page could not parse. */
     public static Set<String> unknown() {
         RequestAttributes page = ReadOnce.page();
         return page == null ? Set.of() : Set.copyOf(unknown(page));
     }
 
-    /** @param shown what a page shows instead */
+    /** @param shown the fallback that a page shows */
     static <T> @Nullable T instead(String word, @Nullable T shown) {
         RequestAttributes page = ReadOnce.page();
         if (page == null) {

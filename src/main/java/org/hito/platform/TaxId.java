@@ -13,10 +13,10 @@ public record TaxId(String digits) {
 
     private static final Pattern WRITTEN = Pattern.compile("0*([1-9][0-9]{5,9})(?:-([0-9]))?");
 
-    /** A firm's number has nine digits and begins with these; a tenth one that nothing keeps apart is the check digit. */
+    /** A firm's number has nine digits and begins with 8 or 9. A tenth digit without a separator is the check digit. */
     private static final Pattern OF_A_FIRM = Pattern.compile("([89][0-9]{8})([0-9])");
 
-    /** A number that went through a spreadsheet as one. */
+    /** A tax id that a spreadsheet has formatted as a decimal number. */
     private static final Pattern CELL = Pattern.compile("([0-9]{6,11})[.,]0");
 
     private static final int[] WEIGHTS = {3, 7, 13, 17, 19, 23, 29, 37, 41, 43};
@@ -28,21 +28,21 @@ public record TaxId(String digits) {
         }
     }
 
-    /** @param checkDigit as it was typed, or worked out where it was not */
+    /** @param checkDigit as typed, or computed if it was omitted */
     public record Typed(TaxId taxId, int checkDigit) {
         public boolean right() {
             return taxId.checkDigit() == checkDigit;
         }
 
-        /** The same number in the usual spelling, right or not. */
+        /** The number in the standard format, even if its check digit is wrong. */
         public String written() {
             return taxId.dotted() + "-" + checkDigit;
         }
     }
 
     /**
-     * However it is written: with dots, commas or spaces, with NIT in front, zeros before it, any kind of hyphen, with its check
-     * digit or without. Empty for anything that is no tax id.
+     * Parses a tax id in any common format: with dots, commas or spaces, a NIT prefix, leading zeros, any kind of hyphen,
+     * and with or without its check digit. Returns empty if the text is not a tax id.
      */
     public static Optional<Typed> read(String typed) {
         Matcher written = WRITTEN.matcher(bare(typed));
@@ -85,7 +85,7 @@ public record TaxId(String digits) {
         return rest < 2 ? rest : MODULUS - rest;
     }
 
-    /** As it is written: {@code 890.904.996-1}. */
+    /** The standard format: {@code 890.904.996-1}. */
     @Override
     public String toString() {
         return dotted() + "-" + checkDigit();

@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import org.springframework.http.HttpStatus;
 
-/** More bytes than are taken. */
+/** Thrown if a request or file exceeds its size limit (HTTP 413). */
 public class TooLarge extends ProblemException {
 
     public TooLarge(String messageKey, Object... args) {

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Map;
 import org.springframework.http.HttpStatus;
 
-/** Too many tries; the caller may try again after the time it is told. */
+/** Thrown after too many attempts (HTTP 429). The response says when to retry. */
 public class TooMany extends ProblemException {
 
     private final Duration wait;
@@ -20,7 +20,7 @@ public class TooMany extends ProblemException {
         this.wait = wait;
     }
 
-    /** Full seconds, at least one, as {@code Retry-After} has them. */
+    /** Whole seconds, at least one, for the {@code Retry-After} header. */
     public long retryAfter() {
         return seconds(wait);
     }

@@ -2,12 +2,12 @@ package org.hito.platform;
 
 import java.util.List;
 
-/** A request brings keys that have no place in it. */
+/** Thrown if a request contains unknown keys. */
 public class UnknownData extends InvalidData {
 
     /**
      * @param keys dotted paths with {@code [n]} for rows
-     * @param message how to mend it, in the reader's language
+     * @param message how to correct it, in the user's language
      */
     public UnknownData(List<String> keys, String message) {
         super(

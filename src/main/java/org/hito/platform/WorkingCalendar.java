@@ -2,13 +2,13 @@ package org.hito.platform;
 
 import java.time.LocalDate;
 
-/** Which days people of the community work; what counts as one is told above. */
+/** Counts the community's working days. The implementation defines which days those are. */
 public interface WorkingCalendar {
 
-    /** Working days after the first day, up to and with the last one. */
+    /** The number of working days after the first date, up to and including the last. */
     int workingDays(LocalDate after, LocalDate last);
 
-    /** How late a day is after the planned one; a day off after it is late as well, and what is early is not late. */
+    /** How many working days a date is after the planned one: at least 1 if it is later, even on a day off, and otherwise 0. */
     default int late(LocalDate planned, LocalDate day) {
         return day.isAfter(planned) ? Math.max(1, workingDays(planned, day)) : 0;
     }

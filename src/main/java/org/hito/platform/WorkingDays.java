@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
 /**
- * Working days: Monday to Friday without the holidays of the country, which is Colombia unless the community chooses another or none,
- * and without the days on which the community itself rests.
+ * Calculates with working days: Monday to Friday, except public holidays and the community's own days off. The holidays are
+ * Colombia's unless the community chooses another country or none.
  */
 @Component
 public class WorkingDays implements WorkingCalendar {
@@ -24,9 +24,9 @@ public class WorkingDays implements WorkingCalendar {
     private final CommunityCalendar calendar;
 
     /**
-     * Pages count from day to day over many years: each year is reckoned once, as long as the country and the days off of the community stay.
+     * Caches each year's working days until the country or the days off change, because pages count days over many years.
      *
-     * @param years of each, how many of its first days are working days, by their number
+     * @param years for each year, the cumulative number of working days by day of the year
      */
     private record Known(String country, DaysOff off, Map<Integer, int[]> years) {
 
@@ -90,7 +90,7 @@ public class WorkingDays implements WorkingCalendar {
         return calendar.endOf(plus(calendar.dayOf(after), Math.max(0, days)));
     }
 
-    /** The last second of that day, or of the next working one if it is none. */
+    /** The last second of that day, or of the next working day if it is a day off. */
     public Instant endOfDayFrom(Instant moment) {
         LocalDate day = calendar.dayOf(moment);
         while (!isWorkingDay(day)) {
@@ -99,17 +99,17 @@ public class WorkingDays implements WorkingCalendar {
         return calendar.endOf(day);
     }
 
-    /** Working days from the day of one moment to that of another, the first not counted; negative never. */
+    /** The working days between two instants, not counting the first day. Never negative. */
     public int between(Instant from, Instant to) {
         return workingDays(calendar.dayOf(from), calendar.dayOf(to));
     }
 
-    /** Working days from one day to another; below zero where it is earlier. */
+    /** The working days from one date to another; negative if the second is earlier. */
     public int shift(LocalDate from, LocalDate to) {
         return to.isBefore(from) ? -workingDays(to, from) : workingDays(from, to);
     }
 
-    /** The day that lies so many working days after another, or before it. */
+    /** Adds a number of working days, which may be negative. */
     public LocalDate plus(LocalDate from, int workingDays) {
         int step = Integer.signum(workingDays);
         Known now = known();

@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a backup says about itself, in {@code backup.json}.
+ * The manifest of a backup, stored in {@code backup.json}.
  *
- * @param format of the file; a later program reads all earlier ones
- * @param version of the program that wrote it
+ * @param format the file format; later versions of Hito read all earlier formats
+ * @param version the version of Hito that wrote it
  * @param at when the rows were read
- * @param migrations versions of all that the database had seen
- * @param checkpoint number of the last checkpoint in it, 0 for none
- * @param sequences the next value of each
+ * @param migrations the versions of all applied migrations
+ * @param checkpoint the number of its last checkpoint, 0 for none
+ * @param sequences the next value of each sequence
  */
 public record BackupContents(
         int format,
@@ -30,8 +30,8 @@ public record BackupContents(
     static final int SHARED_EVIDENCE = 2;
 
     /**
-     * @param past whether it holds what rows said before
-     * @param columns as SQL names them
+     * @param past whether the table holds earlier versions of rows
+     * @param columns the SQL column names
      */
     public record Table(String name, boolean past, String columns, long rows) {
 

@@ -3,7 +3,7 @@ package org.hito.platform.backup;
 import org.hito.platform.startup.StartupRefused;
 import org.jspecify.annotations.Nullable;
 
-/** A backup could not be made or read; the message says why and what to do, for whoever runs Hito. */
+/** Thrown if a backup cannot be written or read. The message explains the cause and the remedy to the operator. */
 public class BackupFailed extends StartupRefused {
 
     public BackupFailed(String sentence) {

@@ -24,12 +24,15 @@ import org.hito.platform.startup.ProgramVersion;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A backup that can be read: a zip file with what it is in {@code backup.json}. */
+/** Reads a backup: a zip file with its manifest in {@code backup.json}. */
 public final class BackupFile implements AutoCloseable {
 
     static final String CONTENTS = "backup.json";
 
-    /** Beside the database: whose data were erased, so that no earlier backup brings them back. */
+    /**
+     * The list of people whose data were erased. It is stored outside the database, so that restoring an older backup does
+     * not bring the data back.
+     */
     static final String ERASURES = "erasures.jsonl";
 
     private static final String PROOFS = "checkpoints/";
@@ -165,7 +168,7 @@ public final class BackupFile implements AutoCloseable {
         };
     }
 
-    /** Puts the checkpoints into the folder of this name below {@code data}. */
+    /** Extracts the checkpoints into their folder under {@code data}. */
     public void unpackCheckpoints(Path data) throws IOException {
         Path folder = Files.createDirectories(data.resolve(PROOFS), OwnerOnly.folder());
         for (ZipEntry entry : Collections.list(zip.entries())) {
@@ -181,7 +184,7 @@ public final class BackupFile implements AutoCloseable {
         }
     }
 
-    /** A list that is there knows at least as much. */
+    /** Extracts the erasure list unless one exists, since an existing list is at least as complete. */
     public void unpackErasures(Path data) throws IOException {
         ZipEntry entry = zip.getEntry(ERASURES);
         Path file = data.resolve(ERASURES);

@@ -23,7 +23,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.stereotype.Component;
 
-/** Where backups lie, each with its moment in its name. */
+/** The folder that holds the backups. Each file name contains the backup's time. */
 @Component
 public class BackupPlace {
 
@@ -54,12 +54,12 @@ public class BackupPlace {
         return folder.resolve("hito-" + MOMENT.format(moment) + ".zip");
     }
 
-    /** By the clock of the machine, where no application runs. */
+    /** The path for a new backup, named by the system clock. For use outside the running application. */
     public Path now() {
         return at(Instant.now());
     }
 
-    /** Never thinned out: it is the way back. */
+    /** The path for a backup before an upgrade. It is never pruned, because a rollback needs it. */
     public Path beforeUpgrade() {
         return folder.resolve("before-upgrade-" + MOMENT.format(Instant.now()) + ".zip");
     }

@@ -16,11 +16,12 @@ import org.postgresql.PGConnection;
 import org.postgresql.copy.PGCopyOutputStream;
 
 /**
- * Fills an empty database from a backup: tables by the migrations that the backup had seen, then its rows. A database that cannot be filled is left as empty as it was.
+ * Restores a backup into an empty database: applies the migrations that the backup lists, then loads its rows. After a
+ * failure the database is left empty.
  */
 public final class LoadBackup {
 
-    /** References between tables; they are taken away while rows come in, and hold again for all of them afterwards. */
+    /** The foreign keys. They are dropped while rows are loaded, then recreated and validated. */
     private static final String REFERENCES =
             """
             SELECT format('ALTER TABLE %s DROP CONSTRAINT %I', conrelid::regclass, conname),

@@ -5,9 +5,9 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 
 /**
- * A database as the owner of its tables reaches it.
+ * The connection details of a database for the role that owns its tables.
  *
- * @param application the role that works with their rows
+ * @param application the role that the application uses to read and write rows
  */
 public record OwnedDatabase(String url, String owner, String password, String application) {
 
@@ -15,7 +15,7 @@ public record OwnedDatabase(String url, String owner, String password, String ap
         return DriverManager.getConnection(url, owner, password);
     }
 
-    /** Never printed with the password. */
+    /** Omits the password. */
     @Override
     public String toString() {
         return owner + " at " + url;

@@ -4,7 +4,7 @@ import java.nio.file.FileSystems;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 
-/** Rights of what nobody but the owner of the data may read, where the file system knows any. */
+/** File permissions that give access only to the owner, on file systems that support them. */
 final class OwnerOnly {
 
     private OwnerOnly() {}

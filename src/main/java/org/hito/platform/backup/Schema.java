@@ -24,7 +24,7 @@ import org.springframework.core.io.Resource;
 import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 import org.springframework.core.io.support.SpringFactoriesLoader;
 
-/** The tables as this program makes them, or as they were when some of its migrations were still to come. */
+/** Creates the database schema with Flyway, at the current version or at an earlier set of migrations. */
 final class Schema {
 
     private static final String SCRIPTS = "classpath*:db/migration/V*.sql";
@@ -35,7 +35,7 @@ final class Schema {
         this.database = database;
     }
 
-    /** Makes the tables of a database that has seen these migrations and no others. */
+    /** Creates the schema with exactly these migrations. */
     void make(Collection<String> migrations) {
         Set<MigrationVersion> wanted =
                 migrations.stream().map(MigrationVersion::fromVersion).collect(Collectors.toSet());
@@ -49,12 +49,12 @@ final class Schema {
                 .migrate();
     }
 
-    /** Brings them to where this program works with them. */
+    /** Migrates the schema to the current version. */
     void upgrade() {
         configured(java().toArray(JavaMigration[]::new)).load().migrate();
     }
 
-    /** Takes everything away that was made. */
+    /** Drops everything that the migrations created. */
     void clear() {
         configured(new JavaMigration[0])
                 .cleanDisabled(false)
@@ -79,7 +79,7 @@ final class Schema {
                 .outOfOrder(true);
     }
 
-    /** Those that this program does not have, because a later one made them. */
+    /** Returns the migrations that this version lacks because they come from a later one. */
     static Set<String> unknown(Collection<String> migrations) {
         Set<MigrationVersion> known = Stream.concat(
                         java().stream().map(JavaMigration::getVersion),
@@ -107,7 +107,7 @@ final class Schema {
         return MigrationVersion.fromVersion(name.substring(1, name.indexOf("__")));
     }
 
-    /** Scripts that were chosen from all. */
+    /** Gives Flyway a subset of the migration scripts. */
     private record Chosen(List<Resource> scripts) implements ResourceProvider {
 
         @Override

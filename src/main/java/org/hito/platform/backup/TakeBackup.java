@@ -32,8 +32,8 @@ import org.springframework.util.unit.DataSize;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Writes a backup while people work. The checkpoints are listed first and the rows are read as of one moment after it, so that the
- * database has all that they have seen; no checkpoint can be added to it in between.
+ * Writes a backup while the application is in use. It lists the checkpoints and then reads all rows from one later snapshot,
+ * so the backup contains everything that the checkpoints cover. No checkpoint can be added between the two steps.
  */
 @DirectTableAccess("A backup copies every table.")
 public final class TakeBackup {
@@ -63,7 +63,7 @@ public final class TakeBackup {
     private final Path checkpoints;
     private final Path erasures;
 
-    /** @param data folder that the checkpoints lie in */
+    /** @param data the folder that contains the checkpoints */
     public TakeBackup(OwnedDatabase database, Path data) {
         this.database = database;
         this.checkpoints = data.toAbsolutePath().normalize().resolve("checkpoints");
@@ -182,13 +182,13 @@ public final class TakeBackup {
         }
     }
 
-    /** From here on the connection reads what is there now; answers the checkpoints that were made by then. */
+    /** Starts a snapshot on the connection and returns the checkpoints that exist at that moment. */
     private CheckpointFolder snapshot(Connection reading) throws SQLException, IOException {
         try (Connection guard = database.connect();
                 Statement waiting = guard.createStatement();
                 Statement first = reading.createStatement()) {
             guard.setAutoCommit(false);
-            // data of the first versions know of no checkpoints, and no program of now works on them
+            // databases of the first versions have no checkpoint table, and no current version runs on them
             waiting.execute(
                     "DO $$ BEGIN IF to_regclass('audit_checkpoint') IS NOT NULL THEN LOCK TABLE audit_checkpoint IN SHARE MODE; END IF; END $$");
             CheckpointFolder proofs = CheckpointFolder.list(checkpoints);
@@ -211,7 +211,7 @@ public final class TakeBackup {
         return tables;
     }
 
-    /** Who is signed in is nobody's record: sessions stay behind, and everybody signs in again. */
+    /** HTTP sessions are not backed up, so all users sign in again after a restore. */
     private static long copy(Connection reading, Table table, OutputStream zip) throws SQLException, IOException {
         String rows = table.name().startsWith("spring_session") ? " WHERE false" : "";
         return reading.unwrap(PGConnection.class)

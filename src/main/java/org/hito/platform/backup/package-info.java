@@ -1,6 +1,6 @@
 /**
- * Backups of everything that a community has: the rows of its database as of one moment, and the checkpoints that prove them. Rows
- * are copied by SQL alone, so that any PostgreSQL gives them and any other takes them.
+ * Backup and restore of all of a community's data: a snapshot of the database rows and the checkpoints that prove them. Rows
+ * are copied with plain SQL, so a backup can move between any PostgreSQL servers.
  */
 @NullMarked
 package org.hito.platform.backup;

@@ -1,19 +1,19 @@
 package org.hito.platform.database;
 
-/** Conditions for lists of ids, which may have one or thousands. */
+/** Builds SQL conditions for lists of ids, which may have one element or thousands. */
 public final class Among {
 
     private Among() {}
 
-    /** As {@code = ANY}, for which PostgreSQL would estimate the rows of each id anew whenever it plans. */
+    /** Equivalent to {@code = ANY}, but spares PostgreSQL from estimating the rows of each id whenever it plans the query. */
     public static String ids(String column, String parameter) {
         return "%s IN (SELECT unnest(CAST((SELECT :%s) AS uuid[])))".formatted(column, parameter);
     }
 
-    /** What stands after {@code =}, with the value of its one parameter. */
+    /** The SQL that follows {@code =}, and the value of its single parameter. */
     public record Asked(String sql, Object value) {}
 
-    /** PostgreSQL keeps its plan for one value, and makes a new one for each array. */
+    /** Treats a single value separately, because PostgreSQL reuses the plan for one value but plans each array anew. */
     public static Asked these(Object[] values) {
         return values.length == 1 ? new Asked("?", values[0]) : new Asked("ANY (?)", values);
     }

@@ -17,7 +17,10 @@ import java.nio.file.attribute.PosixFilePermissions;
 import org.hito.platform.startup.StartupRefused;
 import org.jspecify.annotations.Nullable;
 
-/** The folder with everything that must survive a restart. Held by one Hito at a time, from {@link #hold} to {@link #close}. */
+/**
+ * The folder for all data that must survive a restart. Only one instance can lock it at a time, from {@link #hold} to
+ * {@link #close}.
+ */
 final class DataFolder implements AutoCloseable {
 
     private final Path root;
@@ -66,7 +69,7 @@ final class DataFolder implements AutoCloseable {
         }
     }
 
-    /** Rights for the owner alone, where the file system knows them. */
+    /** Owner-only permissions, if the file system supports them. */
     static FileAttribute<?>[] ownerOnly(String rights) {
         boolean posix = FileSystems.getDefault().supportedFileAttributeViews().contains("posix");
         return posix

@@ -10,7 +10,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 /** Starts the embedded database, if one is used, while Spring still reads its configuration. */
 public class DatabaseAhead implements ApplicationContextInitializer<ConfigurableApplicationContext> {
 
-    /** Of a lambda Spring does not know what it listens to, and finds out by an exception for every event and request. */
+    /** Not a lambda: Spring cannot see a lambda's event type, and would catch an exception for every event and request. */
     private record Abandon(StartingDatabase database) implements ApplicationListener<ApplicationFailedEvent> {
         @Override
         public void onApplicationEvent(ApplicationFailedEvent failed) {

@@ -10,7 +10,7 @@ import org.hito.platform.startup.StartupRefused;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
 
-/** Says in one sentence why a database cannot be used, before anything else stumbles over it. */
+/** Checks the database at startup and explains in one sentence why it cannot be used, before other components fail on it. */
 final class DatabaseCheck {
 
     private static final int OLDEST = 14;
@@ -19,7 +19,7 @@ final class DatabaseCheck {
     private DatabaseCheck() {}
 
     static void of(JdbcConnectionDetails details) {
-        // not through the pool, which tries for half a minute and says why in many lines
+        // bypasses the pool, which retries for half a minute and reports the cause in many lines
         check(() -> DriverManager.getConnection(details.getJdbcUrl(), details.getUsername(), details.getPassword()));
     }
 
@@ -52,7 +52,7 @@ final class DatabaseCheck {
         }
     }
 
-    /** Words of people are compared by it, whatever the database itself goes by. */
+    /** User-entered text is compared with this collation, regardless of the database's default. */
     private static void requireCollation(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement();
                 ResultSet found =

@@ -10,7 +10,7 @@ import org.hito.platform.startup.StartupRefused;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
 
-/** The database that the settings mean, for commands beside the application, which may be running or not. */
+/** Opens the configured database for command-line tools, whether or not the application is running. */
 public final class DatabaseOfSettings implements AutoCloseable {
 
     private static final int PORT_LINE = 3;
@@ -41,7 +41,7 @@ public final class DatabaseOfSettings implements AutoCloseable {
         }
     }
 
-    /** The folder that the settings mean. */
+    /** The configured data folder. */
     public static Path data(Environment settings) {
         return Path.of(settings.getProperty("hito.data-dir", "./data"))
                 .toAbsolutePath()
@@ -59,7 +59,7 @@ public final class DatabaseOfSettings implements AutoCloseable {
                 user);
     }
 
-    /** The server that a running Hito has started, by what it says of itself in its folder. */
+    /** Finds the server that a running instance has started, from its PID file. */
     private static OwnedDatabase running(Path data) {
         try {
             List<String> server = Files.readAllLines(data.resolve("postgres/data/postmaster.pid"));

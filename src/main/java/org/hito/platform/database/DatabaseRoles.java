@@ -1,6 +1,9 @@
 package org.hito.platform.database;
 
-/** Who owns the tables (migrations) and who works with their rows (the application). One role for both weakens the trail. */
+/**
+ * The database roles: one owns the tables and runs migrations, the other is used by the application. Using one role for both
+ * weakens the protection of the audit log.
+ */
 public record DatabaseRoles(String owner, String application) {
 
     public boolean separate() {

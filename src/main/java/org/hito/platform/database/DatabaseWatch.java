@@ -11,15 +11,15 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /**
- * Looks after the disk and the embedded database: PostgreSQL stops for good when it can neither write nor recover, and nobody but
- * Hito would start it again.
+ * Monitors disk space and restarts the embedded database. PostgreSQL stops for good when it can neither write nor recover,
+ * and nothing else would restart it.
  */
 @Component
 class DatabaseWatch {
 
     private static final Logger LOG = LoggerFactory.getLogger(DatabaseWatch.class);
 
-    /** A few files of the write-ahead log: with less the server would stop again at once. */
+    /** Space for a few write-ahead log files. With less, the server would stop again immediately. */
     private static final long TO_GO_ON_MEGABYTES = 64;
 
     private final DiskRoom room;

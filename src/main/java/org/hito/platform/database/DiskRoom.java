@@ -10,7 +10,7 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.stereotype.Component;
 import org.springframework.util.unit.DataSize;
 
-/** How much room is left where the data folder lies; said in the log once when it gets little and once when it is enough again. */
+/** Measures the free space on the data folder's disk. Logs once when it becomes low and once when it recovers. */
 @Component
 public class DiskRoom {
 
@@ -32,7 +32,7 @@ public class DiskRoom {
         this.free = free;
     }
 
-    /** The folder itself may be still to come. */
+    /** The folder may not exist yet. */
     private static long free(File folder) {
         File there = folder;
         while (!there.exists() && there.getParentFile() != null) {

@@ -13,8 +13,8 @@ import org.hito.platform.backup.OwnedDatabase;
 import org.hito.platform.startup.StartupRefused;
 
 /**
- * PostgreSQL in the data folder, running from {@link #open} to {@link #close}: superuser, {@code hito_owner} with the
- * database {@code hito}, and {@code hito_app} that may only connect to it.
+ * An embedded PostgreSQL in the data folder, running from {@link #open} to {@link #close}. It has a superuser, the role
+ * {@code hito_owner} that owns the database {@code hito}, and the role {@code hito_app} that may only connect to it.
  */
 final class EmbeddedDatabase implements AutoCloseable {
 
@@ -24,7 +24,7 @@ final class EmbeddedDatabase implements AutoCloseable {
 
     private static final int ANSWER_MILLIS = 2_000;
 
-    /** What must hold at every start: these are people's data, not a test fixture. */
+    /** Settings enforced at every start, because this database holds production data. */
     static final Map<String, String> SETTINGS = Map.of(
             "fsync", "on",
             "synchronous_commit", "on",
@@ -105,7 +105,7 @@ final class EmbeddedDatabase implements AutoCloseable {
         return running.password(user);
     }
 
-    /** Whether something listens where the server should; a server that recovers does. */
+    /** Whether the server's port accepts connections. It also does during recovery. */
     boolean listens() {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), running.port()), ANSWER_MILLIS);
@@ -115,7 +115,7 @@ final class EmbeddedDatabase implements AutoCloseable {
         }
     }
 
-    /** Brings up a server that has gone down by itself; whoever waits for a connection gets one then. */
+    /** Restarts a server that has stopped on its own. Callers waiting for a connection then get one. */
     synchronized boolean revive() throws IOException {
         return !closed && running.server().startAgain(running.port());
     }

@@ -10,7 +10,7 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
-/** The embedded database, in place of the one that nobody has named. */
+/** Configures the embedded database, which is used when no external database is configured. */
 @Configuration(proxyBeanMethods = false)
 @Conditional(EmbeddedDatabaseBeans.NoDatabaseNamed.class)
 class EmbeddedDatabaseBeans {

@@ -3,7 +3,7 @@ package org.hito.platform.database;
 import org.springframework.boot.flyway.autoconfigure.FlywayConnectionDetails;
 import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
 
-/** How Spring reaches the embedded database as one of its roles. */
+/** Spring's connection details for one role of the embedded database. */
 record EmbeddedDatabaseConnection(String url, String user, String password) {
 
     JdbcConnectionDetails forApplication() {

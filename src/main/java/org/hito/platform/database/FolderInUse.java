@@ -3,7 +3,7 @@ package org.hito.platform.database;
 import java.nio.file.Path;
 import org.hito.platform.startup.StartupRefused;
 
-/** A Hito is running on the data folder. */
+/** Thrown if another instance is already running on the data folder. */
 final class FolderInUse extends StartupRefused {
 
     FolderInUse(Path folder) {

@@ -11,8 +11,9 @@ import java.util.stream.Collectors;
 import org.hito.platform.startup.StartupRefused;
 
 /**
- * Servers that outlived the application which had started them. They are found by what they are, not by {@code
- * postmaster.pid} alone: after a crash that file may name no process, a stranger, or not yet the server that is coming up.
+ * Finds and stops PostgreSQL processes that outlived the application that started them. It inspects the processes instead of
+ * trusting {@code postmaster.pid} alone: after a crash that file may name no process or an unrelated one, or not yet name a
+ * server that is starting.
  */
 record Leftovers(Path data) {
 
@@ -21,7 +22,7 @@ record Leftovers(Path data) {
     private static final int PAUSE_MILLIS = 50;
     private static final int ROUNDS = 1800;
 
-    /** Stops them and removes the pid file that they or a dead server have left. */
+    /** Stops the processes and deletes any stale PID file. */
     void stop(PostgresPrograms programs) throws IOException {
         Set<ProcessHandle> running = processes();
         for (int round = 0; !running.isEmpty(); round++) {
@@ -38,11 +39,14 @@ record Leftovers(Path data) {
             PostgresPrograms.pause(PAUSE_MILLIS);
             running = processes();
         }
-        // the number in a stale file may belong to any process by now, and the server would not start because of it
+        // the PID in a stale file may now belong to another process, which would prevent the server from starting
         Files.deleteIfExists(data.resolve("postmaster.pid"));
     }
 
-    /** To the server, which tells its children; to the children themselves where it is gone. */
+    /**
+     * Signals the main server process, which forwards the signal to its children. If it is gone, signals the children
+     * directly.
+     */
     private static void signal(String name, Set<ProcessHandle> running, PostgresPrograms programs) throws IOException {
         for (ProcessHandle process : running) {
             if (process.parent().filter(running::contains).isEmpty()) {
@@ -51,7 +55,7 @@ record Leftovers(Path data) {
         }
     }
 
-    /** Every process of a server on this data, its children included. */
+    /** All server processes on this data folder, including child processes. */
     private Set<ProcessHandle> processes() {
         return ProcessHandle.allProcesses()
                 .filter(process ->
@@ -72,12 +76,12 @@ record Leftovers(Path data) {
         try {
             return Files.readSymbolicLink(PROC.resolve(process.pid() + "/cwd")).equals(data.toRealPath());
         } catch (IOException e) {
-            // it has ended meanwhile, or belongs to somebody else
+            // the process has ended or belongs to another user
             return false;
         }
     }
 
-    /** Process in line 1, start in seconds in line 3: the start tells whether the number was given out again. */
+    /** The PID file has the PID in line 1 and the start time in seconds in line 3. The start time reveals a reused PID. */
     private boolean isNamedByPidFile(ProcessHandle process) {
         try {
             List<String> lines = Files.readAllLines(data.resolve("postmaster.pid"));
@@ -88,7 +92,7 @@ record Leftovers(Path data) {
                             .map(at -> Duration.between(at, started).abs().compareTo(TOLERANCE) < 0)
                             .orElse(false);
         } catch (IOException | NumberFormatException | IndexOutOfBoundsException e) {
-            // no such file, or one cut short by a crash: it names nobody
+            // the file is missing or was truncated by a crash, so it names no process
             return false;
         }
     }

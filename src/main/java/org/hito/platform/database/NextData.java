@@ -8,8 +8,9 @@ import java.util.List;
 import org.springframework.util.FileSystemUtils;
 
 /**
- * Data that take the place of others in one go. They are made in a folder beside them; once they are complete, the old ones are moved
- * away and they move in. A kill before that leaves the old ones, a kill within it is carried on by the next start.
+ * Replaces the database files and checkpoints atomically. The new data are built in a staging folder; when they are
+ * complete, the old data are moved away and the new data moved in. A crash before the swap leaves the old data, and a crash
+ * during it is completed at the next start.
  */
 final class NextData {
 
@@ -25,7 +26,7 @@ final class NextData {
         this.complete = next.resolve("complete");
     }
 
-    /** Empty folder to make them in. */
+    /** Creates the empty staging folder. */
     Path begin() throws IOException {
         FileSystemUtils.deleteRecursively(next);
         return Files.createDirectory(next, DataFolder.ownerOnly("rwx------"));
@@ -47,7 +48,7 @@ final class NextData {
         }
     }
 
-    /** Ends what an earlier start has begun. */
+    /** Completes a swap that an earlier run began. */
     void carryOn() throws IOException {
         if (Files.exists(complete)) {
             Path former = root.resolve(Files.readString(complete));
@@ -70,7 +71,7 @@ final class NextData {
         Files.move(next.resolve(place), old);
     }
 
-    /** Takes away what did not become complete. */
+    /** Deletes the incomplete staging folder. */
     void giveUp() {
         try {
             FileSystemUtils.deleteRecursively(next);

@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Data of an older PostgreSQL, which the one that comes along cannot open. The old programs still lie beside them: they read the data
- * out once more, and the new ones take them in. The old data are kept.
+ * Upgrades data written by an older major version of PostgreSQL, which the bundled version cannot open. The old binaries,
+ * which are still in the data folder, export the data and the new ones import them. The old data are not deleted.
  */
 final class OlderServer {
 
@@ -93,7 +93,7 @@ final class OlderServer {
                         .formatted(place, major, place.resolve("binaries")));
     }
 
-    /** As the first line of what a new database is made of says it. */
+    /** Reads the major version from the first line of {@code postgres.bki}. */
     private static Optional<String> major(PostgresPrograms programs) throws IOException {
         Path beginning = programs.home().resolve("share/postgresql/postgres.bki");
         if (!Files.exists(beginning)) {

@@ -7,12 +7,12 @@ import java.sql.SQLException;
 import org.hito.platform.backup.BackupFailed;
 import org.springframework.util.FileSystemUtils;
 
-/** An empty embedded database that is there as long as it is worked on. */
+/** A temporary embedded database, which starts empty and is deleted after use. */
 public final class PassingDatabase {
 
     private PassingDatabase() {}
 
-    /** @param data folder that it is made in, and whose programs it uses */
+    /** @param data the data folder in which it is created and whose binaries it uses */
     public static void below(Path data, ReplaceDatabase.Filling work) {
         Path root = data.toAbsolutePath().normalize();
         try {
@@ -36,7 +36,7 @@ public final class PassingDatabase {
         }
     }
 
-    /** One that was interrupted may have left its server running. */
+    /** An interrupted run may have left its server running. */
     private static void clear(DataFolder trial, PostgresPrograms programs) throws IOException {
         if (Files.exists(trial.resolve("postgres/data"))) {
             new Leftovers(trial.resolve("postgres/data")).stop(programs);

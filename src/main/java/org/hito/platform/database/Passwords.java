@@ -10,7 +10,7 @@ import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.Properties;
 
-/** Passwords of the embedded server, made once and kept in a file that only its owner reads. */
+/** The passwords of the embedded server. They are generated once and stored in a file that only its owner can read. */
 record Passwords(String superuser, String owner, String application) {
 
     static Passwords random() {
@@ -54,7 +54,7 @@ record Passwords(String superuser, String owner, String application) {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
     }
 
-    /** Never printed with the record. */
+    /** Hides the passwords. */
     @Override
     public String toString() {
         return "Passwords";

@@ -11,21 +11,21 @@ import java.util.concurrent.TimeUnit;
 import org.hito.platform.startup.StartupRefused;
 
 /**
- * Runs {@code initdb} and {@code pg_ctl}, each with its output in a log of the folder.
+ * Runs {@code initdb} and {@code pg_ctl}, and writes their output to log files.
  *
- * @param home the unpacked programs
- * @param folder where the logs go
+ * @param home the folder of the unpacked binaries
+ * @param folder the folder for the logs
  */
 record PostgresPrograms(Path home, Path folder) {
 
     private static final boolean ROOT_ON_LINUX = "root".equals(System.getProperty("user.name"))
             && System.getProperty("os.name").startsWith("Linux");
 
-    /** Exit code of the program; its output replaces what {@code log} had. */
+    /** Returns the program's exit code. Its output overwrites {@code log}. */
     int run(String log, String program, String... arguments) throws IOException {
         List<String> line = new ArrayList<>();
         if (ROOT_ON_LINUX) {
-            // PostgreSQL refuses to run as root; in a user namespace of its own it is nobody in particular
+            // PostgreSQL refuses to run as root; in its own user namespace it runs as an unprivileged user
             line.addAll(List.of("unshare", "-U"));
         }
         line.add(home.resolve("bin").resolve(program).toString());
@@ -48,7 +48,7 @@ record PostgresPrograms(Path home, Path folder) {
         }
     }
 
-    /** What the log gives as the reason why the server does not do what it should. */
+    /** Creates a startup exception with the cause of the failure from the log. */
     StartupRefused refused(String log) throws IOException {
         Path file = folder.resolve(log);
         List<String> lines = Files.exists(file)

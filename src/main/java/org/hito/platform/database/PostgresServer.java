@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 import org.springframework.util.FileSystemUtils;
 
 /**
- * One PostgreSQL server: makes its data, starts it, stops it. Every step may be interrupted by the death of the application
- * at any moment; the next start carries on from whatever it finds.
+ * Initialises, starts and stops one PostgreSQL server. The application may be killed during any step; the next start
+ * continues from the state that it finds.
  */
 final class PostgresServer {
 
@@ -28,7 +28,7 @@ final class PostgresServer {
     private final Path data;
     private final Map<String, String> settings;
 
-    /** Folder is where data, settings and logs live. */
+    /** The folder contains the server's data, settings and logs. */
     PostgresServer(PostgresPrograms programs, Path folder, Map<String, String> settings) {
         this.programs = programs;
         this.folder = folder;
@@ -36,13 +36,13 @@ final class PostgresServer {
         this.settings = settings;
     }
 
-    /** Makes the data unless they exist. They appear by a rename, complete or not at all. */
+    /** Creates the data directory unless it exists. A final rename makes this atomic. */
     void initialise(String superuserPassword) throws IOException {
         if (Files.exists(data)) {
             return;
         }
         deletePartial();
-        // a name of its own each time: the programs of a killed start may still be writing into theirs
+        // a unique name each time, because processes of a killed start may still be writing to their folder
         Path partial = Files.createTempDirectory(folder, PARTIAL);
         Path secret = folder.resolve("password.new");
         Files.deleteIfExists(secret);
@@ -74,7 +74,7 @@ final class PostgresServer {
         }
     }
 
-    /** Starts on a free port of the loopback address and answers the port. */
+    /** Starts the server on a free port of the loopback address and returns the port. */
     int start() throws IOException {
         Path log = folder.resolve("server.log");
         for (int attempt = 1; ; attempt++) {
@@ -86,12 +86,12 @@ final class PostgresServer {
             if (attempt == ATTEMPTS) {
                 throw programs.refused(Files.exists(log) ? "server.log" : "pg_ctl.log");
             }
-            // the port was taken meanwhile, or what a killed start has left is still coming up or going down
+            // the port was taken in the meantime, or a server from a killed start is still starting or stopping
             PostgresPrograms.pause(200L * attempt);
         }
     }
 
-    /** Starts once more where it was, after it has gone down by itself; false if it does not come up. */
+    /** Restarts a server that stopped on its own, on the same port. Returns false if it does not start. */
     boolean startAgain(int port) throws IOException {
         new Leftovers(data).stop(programs);
         return start(port, folder.resolve("server.log"));

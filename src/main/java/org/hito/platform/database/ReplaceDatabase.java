@@ -13,8 +13,8 @@ import org.hito.platform.startup.StartupRefused;
 import org.springframework.core.env.Environment;
 
 /**
- * Puts other data in the place of those that the settings mean, while no Hito runs on them. The embedded database gets a new server,
- * and the old data are moved aside; one that is named has to be empty. Checkpoints change with them.
+ * Replaces the configured database and its checkpoints while Hito is not running. For the embedded database it creates a new
+ * server and moves the old data aside. An external database must be empty.
  */
 public final class ReplaceDatabase {
 
@@ -24,18 +24,18 @@ public final class ReplaceDatabase {
     private final Environment settings;
     private final boolean replace;
 
-    /** @param replace whether data that are there may be moved aside */
+    /** @param replace whether existing data may be moved aside */
     public ReplaceDatabase(Environment settings, boolean replace) {
         this.settings = settings;
         this.replace = replace;
     }
 
     public interface Filling {
-        /** @param folder for what lies beside a database: {@code checkpoints} */
+        /** @param folder the folder for files stored outside the database: {@code checkpoints} */
         void fill(OwnedDatabase empty, Path folder) throws IOException, SQLException;
     }
 
-    /** @return where the old data are, if there were any */
+    /** @return the location of the old data, if there were any */
     public Path with(Filling filling) {
         Path data = DatabaseOfSettings.data(settings);
         try (DataFolder held = DataFolder.hold(data)) {

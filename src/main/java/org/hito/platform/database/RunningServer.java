@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import org.hito.platform.backup.OwnedDatabase;
 import org.hito.platform.startup.StartupRefused;
 
-/** A server that is up, with the two roles and the database of Hito in it. */
+/** A running PostgreSQL server with Hito's database and its two roles. */
 record RunningServer(PostgresServer server, Passwords passwords, int port) {
 
     static final String DATABASE = "hito";
@@ -24,7 +24,7 @@ record RunningServer(PostgresServer server, Passwords passwords, int port) {
         void on(OwnedDatabase database) throws IOException, SQLException;
     }
 
-    /** @param folder of its data, which are made where there are none */
+    /** @param folder the folder of the server's data, which are initialised if missing */
     static RunningServer start(
             PostgresPrograms programs, Path folder, Map<String, String> settings, Passwords passwords)
             throws IOException, SQLException {
@@ -40,7 +40,7 @@ record RunningServer(PostgresServer server, Passwords passwords, int port) {
         }
     }
 
-    /** A server that runs as long as the work takes. */
+    /** Runs a server for the duration of the work. */
     static void during(
             PostgresPrograms programs, Path folder, Map<String, String> settings, Passwords passwords, Work work)
             throws IOException, SQLException {

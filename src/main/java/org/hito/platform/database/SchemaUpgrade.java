@@ -22,8 +22,8 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.stereotype.Component;
 
 /**
- * Brings the tables to where this program works with them. Data that an earlier program has written are backed up first, which is the
- * way back; data that a later one has changed are left alone.
+ * Migrates the schema to the current version. Data from an earlier version are backed up first, to allow a rollback. Data
+ * already migrated by a later version are left untouched.
  */
 @Component
 class SchemaUpgrade {

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
-/** The embedded database on its way up in a thread of its own: unpacking and initdb are most of a first start's work. */
+/** Starts the embedded database in a background thread, because unpacking and initdb take most of the time of a first start. */
 final class StartingDatabase {
 
     private final FutureTask<EmbeddedDatabase> start;
@@ -20,7 +20,7 @@ final class StartingDatabase {
         return new StartingDatabase(start);
     }
 
-    /** Waits for it; from here on the caller closes it. */
+    /** Waits for the database and returns it. The caller must close it. */
     synchronized EmbeddedDatabase take() {
         taken = true;
         try {
@@ -36,7 +36,7 @@ final class StartingDatabase {
         }
     }
 
-    /** Stops what nobody took, because the application failed before it needed a database. */
+    /** Stops the database if the application failed before using it. */
     synchronized void abandon() {
         if (!taken) {
             take().close();

@@ -1,6 +1,6 @@
 /**
- * The database: an embedded PostgreSQL whose data live in a folder, or the one that is named in the settings; two roles,
- * one that owns the tables and one that only works with their rows. Nothing else of Hito knows which of the two it is.
+ * The database: an embedded PostgreSQL in the data folder, or an external one from the configuration. One role owns the
+ * tables and another only reads and writes rows. The rest of Hito does not know which kind of database is in use.
  */
 @NullMarked
 package org.hito.platform.database;

@@ -10,7 +10,10 @@ public final class FileNames {
 
     private FileNames() {}
 
-    /** The last part of the path, without control characters and characters that a file system or a header trips over. */
+    /**
+     * Returns the last part of the path, without control characters and characters that are unsafe in file systems or HTTP
+     * headers.
+     */
     public static String safe(String fileName) {
         String base = fileName.substring(Math.max(fileName.lastIndexOf('/'), fileName.lastIndexOf('\\')) + 1);
         String clean = Normalizer.normalize(base, Normalizer.Form.NFC)

@@ -22,7 +22,7 @@ import org.hito.platform.TooLarge;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.InputStreamSource;
 
-/** Looks into an office file before anybody opens it, by its directory, as those who open it do. */
+/** Validates an uploaded Office or OpenDocument file. It reads the ZIP through its central directory, as office programs do. */
 public final class OfficePackage {
 
     public static final String MACROS = "problem.file-macros";
@@ -32,18 +32,18 @@ public final class OfficePackage {
     /** The part that makes a package a workbook. */
     public static final String WORKBOOK = "xl/workbook.xml";
 
-    /** The part of each OpenDocument file, and of no other. */
+    /** The part that identifies an OpenDocument file. */
     public static final String OPEN_DOCUMENT = "content.xml";
 
     private static final int MAX_ENTRIES = 5_000;
     private static final byte[] START = "PK\u0003\u0004".getBytes(StandardCharsets.ISO_8859_1);
 
-    /** Folders of an OpenDocument file, and what in its text calls a macro. */
+    /** The macro folders of an OpenDocument file, and the strings that call a macro. */
     private static final List<String> PROGRAMS = List.of("basic/", "scripts/");
 
     private static final List<String> CALLS = List.of("script:event-listener", "vnd.sun.star.script:");
 
-    /** What is kept of one piece of a part, so that a word across two is found. */
+    /** The overlap between two chunks, so that a string that spans both is found. */
     private static final int LONGEST_CALL = 24;
 
     private final String fileName;
@@ -62,10 +62,10 @@ public final class OfficePackage {
     }
 
     /**
-     * The message key of the reason to reject the file: it lacks the main part, contains macros or needs a password.
+     * Returns the message key of the reason to reject the file: it lacks the main part, contains macros or needs a password.
      *
-     * @param main part that a package of the expected kind has
-     * @param maxUnpacked bytes of all parts together
+     * @param main the part that a package of the expected type must have
+     * @param maxUnpacked the limit for all parts together, in bytes
      * @throws TooLarge if it has too many parts or unpacks to more than the limit
      */
     public static Optional<String> wrong(String fileName, InputStreamSource content, String main, long maxUnpacked)
@@ -104,7 +104,7 @@ public final class OfficePackage {
         return found && typed && !unreadable ? Optional.empty() : Optional.of(OTHER);
     }
 
-    /** Reads a part to its end, however far that is allowed to be. */
+    /** Scans one part to its end, within the size limit. */
     private void see(String name, InputStream part) throws IOException {
         String plain = name.toLowerCase(Locale.ROOT);
         boolean open = main.equals(OPEN_DOCUMENT);

@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.springframework.core.io.InputStreamSource;
 
-/** Files of Office before 2007; a newer one with a password is wrapped in one of them. */
+/** Detects Office files in the format used before 2007, which also wraps newer password-protected files. */
 public final class OldOffice {
 
     public static final String REFUSED = "problem.file-old-office";

@@ -9,7 +9,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 
-/** Text whose bytes show how its letters are written: UTF-8 and UTF-16 do, what Windows, DOS and old Macs write does not. */
+/**
+ * Detects the encoding of a text file. UTF-8 and UTF-16 can be recognised from the bytes; legacy Windows, DOS and Mac
+ * encodings cannot.
+ */
 public final class TextLetters {
 
     private static final Map<Integer, Charset> MARKS =
@@ -17,7 +20,7 @@ public final class TextLetters {
 
     private TextLetters() {}
 
-    /** The text without the mark before it; empty where the bytes leave it open. */
+    /** Decodes the text and removes its byte order mark. Returns empty if the encoding cannot be determined. */
     public static Optional<String> sure(byte[] content) {
         try {
             return Optional.of(withoutMark(decoder(content, content.length)

@@ -3,7 +3,7 @@ package org.hito.platform.file;
 import org.hito.platform.ProblemException;
 import org.springframework.http.HttpStatus;
 
-/** A file whose name or content is of a kind that is not taken. */
+/** Thrown if a file's extension or content is of an unsupported type (HTTP 415). */
 public class WrongFileType extends ProblemException {
 
     public WrongFileType(String messageKey, Object... args) {

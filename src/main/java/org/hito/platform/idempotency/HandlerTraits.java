@@ -4,7 +4,7 @@ import java.util.List;
 import org.springframework.core.MethodParameter;
 import org.springframework.web.method.HandlerMethod;
 
-/** What the command declarations say about a request handler. */
+/** The properties of a request handler that follow from the command declarations. */
 public interface HandlerTraits {
 
     /** The parameters through which the handler or its command receives input. */

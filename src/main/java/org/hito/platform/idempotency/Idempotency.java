@@ -8,7 +8,7 @@ import org.springframework.web.context.request.RequestAttributes;
 import org.springframework.web.context.request.RequestContextHolder;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What a feature can say about the current request. Without an idempotency key, these calls change nothing. */
+/** Lets a feature adjust how the current request is deduplicated. Without an idempotency key, these calls have no effect. */
 public final class Idempotency {
 
     public static final String HEADER = "Idempotency-Key";

@@ -35,7 +35,10 @@ class KeyedRequests {
     /** Duplicates on this instance queue here, so that they do not repeat work outside the transaction, such as sending a mail. */
     private final Map<String, Running> running = new ConcurrentHashMap<>();
 
-    /** A double click must be told from a changed ballot or password. Those fingerprints stay in memory, by attempt, for a short time. */
+    /**
+     * A double click must be distinguished from a changed ballot or password. Those fingerprints stay in memory, by attempt,
+     * for a short time.
+     */
     private final Map<UUID, SecretForm> secretForms = new ConcurrentHashMap<>();
 
     private final IdempotencyKeys keys;

@@ -23,7 +23,10 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Repeats the redirect and the notice of a form. Rendered pages are never stored, because they may show a secret. */
+/**
+ * Replays the redirect and the flash message of a submitted form. Rendered pages are never stored, because they may show a
+ * secret.
+ */
 final class PageReplays {
 
     private static final String REDIRECT = "redirect:";
@@ -65,7 +68,7 @@ final class PageReplays {
         if (location == null || body == null) {
             return new ModelAndView("form/already-sent", Map.of("back", formPage(request)), HttpStatus.OK);
         }
-        // The browser dropped the first response. Its notice would otherwise appear again on a later visit.
+        // The browser dropped the first response. Its flash message would otherwise appear again on a later visit.
         HttpSession session = request.getSession(false);
         if (session != null) {
             session.removeAttribute(PENDING_FLASH);

@@ -10,11 +10,11 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What a retry receives.
+ * The stored response that a retry receives.
  *
- * @param status 0 if only the fact of the effect is known
+ * @param status 0 if it is only known that the request took effect
  * @param location without the context path; for a page, the view name of its redirect
- * @param body for a page, its notice and query
+ * @param body for a page, its flash message and query
  * @param complete false while the first request may still store more
  */
 record StoredResponse(int status, @Nullable String location, @Nullable JsonNode body, boolean complete) {

@@ -5,7 +5,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a request asks of a list.
+ * The sort order, filters and search text that a request applies to a list.
  *
  * @param sort null for the source's own order
  * @param search what the user typed, or an empty string

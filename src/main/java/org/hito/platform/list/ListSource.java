@@ -4,7 +4,7 @@ import java.util.List;
 import org.hito.platform.PageOf;
 import org.jspecify.annotations.Nullable;
 
-/** Supplies the rows of a list. Whoever creates a source has checked that the user may read all of its rows. */
+/** Supplies the rows of a list. The code that creates a source must check that the user may read all of its rows. */
 public abstract sealed class ListSource<T> permits ConvertedSource, MemorySource, SqlSource {
 
     abstract boolean canSort(Column<?> column);

@@ -3,7 +3,7 @@ package org.hito.platform.list;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Tells a list which record types can be corrected and annulled. Without an implementation, lists offer neither. */
+/** Provides lists with the record types that can be corrected and annulled. Without an implementation, lists offer neither. */
 public interface ListedRecords {
 
     /**

@@ -2,7 +2,7 @@ package org.hito.platform.past;
 
 import java.util.UUID;
 
-/** Knows the records whose rows were deleted by an annulment. They do not exist today, but their past can be read. */
+/** Identifies records whose rows were deleted by an annulment. They no longer exist, but their earlier versions can be read. */
 public interface AnnulledRecords {
 
     /** Whether a record with this id was annulled, and the current user may read it. */

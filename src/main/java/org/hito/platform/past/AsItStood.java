@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.web.filter.OncePerRequestFilter;
 
-/** Answers {@code ?at=} of whatever a community has on record: the same page or document, as it stood at the end of that day. */
+/** A servlet filter that handles {@code ?at=}: it serves a page or document with the data as of the end of that day. */
 @Component
 class AsItStood extends OncePerRequestFilter {
 
@@ -54,7 +54,7 @@ class AsItStood extends OncePerRequestFilter {
         answer.failAgain();
     }
 
-    /** What a filter may throw, through a transaction that may throw nothing of the kind. */
+    /** Carries the filter chain's checked exceptions through a transaction callback, which cannot throw them. */
     private static final class Answer {
 
         private @Nullable IOException broken;

@@ -14,7 +14,7 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.web.AsOfPaths;
 import org.springframework.stereotype.Component;
 
-/** Reads {@code ?at=} of a request: a day, which stands for its end, or a moment. */
+/** Parses a request's {@code ?at=} parameter: a date, meaning the end of that day, or a timestamp. */
 @Component
 class AskedDay {
 
@@ -36,7 +36,7 @@ class AskedDay {
                 && !request.getParameter(AsOfPaths.AT).isBlank();
     }
 
-    /** The moment that is asked for, if it has passed. */
+    /** Returns the requested time if it is in the past. */
     Optional<Instant> past(HttpServletRequest request) {
         return Optional.of(moment(request.getParameter(AsOfPaths.AT).strip()))
                 .filter(it -> it.isBefore(clock.instant()));
@@ -51,7 +51,7 @@ class AskedDay {
                 }
                 return calendar.endOf(day);
             }
-            // a plus sign that nobody encoded arrives as a space
+            // an unencoded plus sign arrives as a space
             return OffsetDateTime.parse(typed.replace(' ', '+')).toInstant();
         } catch (DateTimeException e) {
             throw new BadInput("problem.past-unreadable");

@@ -14,8 +14,8 @@ import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Tells the database what time it is where the clock of the application stands still: what changes is kept by that time. The clock may
- * be moved within a transaction, as while the demonstration is made.
+ * Passes the application's time to the database while the clock is fixed, so that row history uses that time. The clock may
+ * move within a transaction, as it does while demo data are generated.
  */
 @Component
 class MomentOfChanges implements TransactionExecutionListener {

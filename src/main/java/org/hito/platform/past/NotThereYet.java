@@ -4,12 +4,12 @@ import java.time.LocalDate;
 import java.util.Map;
 import org.hito.platform.NotFound;
 
-/** What somebody may see today and asked for as of a day when there was none of it. */
+/** Thrown if a record that the user may see today did not exist yet on the requested as-of date. */
 public final class NotThereYet extends NotFound {
 
     private final String since;
 
-    /** @param day the first one on which it is there, in words */
+    /** @param day the first day on which the record exists, formatted */
     NotThereYet(LocalDate since, String day) {
         super("problem.not-there-yet", day);
         this.since = since.toString();

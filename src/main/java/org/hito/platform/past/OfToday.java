@@ -18,8 +18,8 @@ import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /**
- * Lets nothing of today pass for that of an earlier day: a page that cannot be shown as it stood says so, and what has no room for words
- * is refused.
+ * Prevents current data from being mistaken for past data. If a handler does not support {@code ?at=}, its page says so; a
+ * response that cannot show such a message is rejected.
  */
 @Component
 class OfToday implements HandlerInterceptor, WebMvcConfigurer {

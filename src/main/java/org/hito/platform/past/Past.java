@@ -19,8 +19,8 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Reads everything as it stood at a moment: within one reading, queries find the rows of that time, and the clock shows it. A
- * transaction of its own inside reads and writes what holds now.
+ * Reads data as of a past time. Within {@link #read}, queries return the rows of that time and the clock shows that time. A
+ * separate transaction started inside it reads and writes current data.
  */
 @Component
 public class Past {
@@ -59,17 +59,18 @@ public class Past {
             TransactionSynchronizationManager.registerSynchronization(new Standing(at));
             PastMoment.set(at);
             work.run();
-            // what refuses inside gives up this transaction as well, and that must not end an answer that is on its way
+            // an exception inside also marks this transaction for rollback, which must not abort a response that is
+            // being sent
             status.setRollbackOnly();
         });
     }
 
-    /** What holds now, also while the past is read: who may read it is a question of today. */
+    /** Runs the work on current data, even during an as-of read. Access rights are always decided on current data. */
     public <T> T now(Supplier<T> work) {
         return PastMoment.read() == null ? work.get() : aside.execute(status -> work.get());
     }
 
-    /** What was there then, for whoever may read it now too: what is refused today is refused as of any earlier day. */
+    /** Reads past data only if the user may also read them now. Access that is denied today is denied for every earlier date. */
     public <T> T ifOpenNow(Supplier<T> work) {
         if (PastMoment.read() != null) {
             aside.execute(status -> work.get());
@@ -78,29 +79,29 @@ public class Past {
     }
 
     /**
-     * Something that was there then. Whoever may see it today is told since when it is there, if it came later.
+     * Reads a record as of the past time. If it was created later, a user who may see it today gets its creation date.
      *
-     * @param table that keeps it
-     * @param key column by which it is known
+     * @param table the record's table
+     * @param key its key column
      */
     public <T> T there(String table, String key, UUID id, Supplier<T> work) {
         return since(() -> first(table, key, id), work);
     }
 
     /**
-     * The same of what began at a moment that is on record.
+     * The same for a record whose start time is stored.
      *
-     * @param began asked for only if it was not there
+     * @param began called only if the record did not exist yet
      */
     public <T> T since(Supplier<Optional<Instant>> began, Supplier<T> work) {
         return orNotYet(work, () -> {
-            // whoever may not see it today is refused here
+            // fails here if the user may not see the record today
             var unused = work.get();
             return began.get();
         });
     }
 
-    /** @param began is asked of today, and refuses whoever may not see it today */
+    /** @param began runs on current data, and fails if the user may not see the record today */
     private <T> T orNotYet(Supplier<T> work, Supplier<Optional<Instant>> began) {
         try {
             return work.get();
@@ -117,15 +118,15 @@ public class Past {
     }
 
     /**
-     * The same of one among several that have no id of their own in an address, such as the sheets of a project.
+     * The same for one of several records that have no id in the URL, such as a project's sheets.
      *
-     * @param began tells of the thing itself since when it is there
+     * @param began returns the creation time of the record
      */
     public <T> T one(Function<T, Instant> began, Supplier<T> work) {
         return orNotYet(work, () -> Optional.of(began.apply(work.get())));
     }
 
-    /** The same of a thing that is known by its id and refused as of any day to whoever may not see it today. */
+    /** The same for a record identified by its id. A user who may not see it today is denied for every date. */
     public <T> T there(String table, UUID id, Supplier<T> work) {
         if (PastMoment.read() != null) {
             try {
@@ -147,14 +148,14 @@ public class Past {
                 .single();
     }
 
-    /** The first moment of which everything is on record. */
+    /** The earliest time for which the history is complete. */
     public Instant begin() {
         return jdbc.sql("SELECT greatest(at, '1900-01-01') FROM past_begin")
                 .query((row, n) -> row.getTimestamp(1).toInstant())
                 .single();
     }
 
-    /** The clock stands at that moment as long as this transaction is the one at work. */
+    /** Sets the thread's as-of time while this transaction is the active one. */
     private record Standing(Instant at) implements TransactionSynchronization {
 
         @Override

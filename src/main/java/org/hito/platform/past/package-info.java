@@ -1,4 +1,4 @@
-/** Everything as it stood: what rows said before, and the requests that read it. */
+/** Reads data as of a past date: earlier versions of rows, and the requests that ask for them with {@code ?at=}. */
 @NullMarked
 package org.hito.platform.past;
 

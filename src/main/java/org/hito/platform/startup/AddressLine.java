@@ -12,7 +12,7 @@ import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
 import org.springframework.stereotype.Component;
 
-/** The one line that whoever started Hito is waiting for. */
+/** Logs the application's URL when it is ready. */
 @Component
 class AddressLine {
 

@@ -11,8 +11,8 @@ import org.springframework.core.env.Profiles;
 import org.springframework.util.StringUtils;
 
 /**
- * Turns the {@code demo} profile on where neither a database nor a profile was named, and keeps a demonstration on the
- * loopback address, because its passwords are known to everybody. Runs after the settings are read; each of them wins.
+ * Activates the {@code demo} profile if neither a database nor a profile is configured. It binds a demo to the loopback
+ * address, because the demo passwords are public. Runs after the configuration is read; explicit settings take precedence.
  */
 public class DemoByDefault implements EnvironmentPostProcessor, Ordered {
 
@@ -30,7 +30,7 @@ public class DemoByDefault implements EnvironmentPostProcessor, Ordered {
         }
     }
 
-    /** Whether the settings name a database, so that the embedded one stays out of it. */
+    /** Whether an external database is configured, in which case the embedded one is not used. */
     public static boolean namesDatabase(Environment environment) {
         return StringUtils.hasText(environment.getProperty("spring.datasource.url"));
     }

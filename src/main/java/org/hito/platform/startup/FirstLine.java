@@ -6,7 +6,7 @@ import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.Ordered;
 
-/** Says at once that Hito is starting: on a slow machine the next line of the log takes minutes. */
+/** Logs immediately that Hito is starting, because on a slow machine the next log line takes minutes. */
 public class FirstLine implements ApplicationContextInitializer<ConfigurableApplicationContext>, Ordered {
 
     private static final Logger LOG = LoggerFactory.getLogger(FirstLine.class);
@@ -16,7 +16,7 @@ public class FirstLine implements ApplicationContextInitializer<ConfigurableAppl
         LOG.info("Hito {} is starting, which can take some minutes", ProgramVersion.current());
     }
 
-    /** After {@link SettingsAhead} and {@link PortAhead}, which refuse a start in a moment. */
+    /** Runs after {@link SettingsAhead} and {@link PortAhead}, which fail fast. */
     @Override
     public int getOrder() {
         return Ordered.HIGHEST_PRECEDENCE + 2;

@@ -7,8 +7,8 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.Ordered;
 
 /**
- * The zone of this JVM is UTC, whatever the machine says: the engine writes moments without one, and they would mean another
- * moment after a move to another machine.
+ * Sets the JVM's default time zone to UTC. The engine stores timestamps without a zone, so they would change meaning after a
+ * move to a machine in another zone.
  */
 public class OwnZone implements ApplicationContextInitializer<ConfigurableApplicationContext>, Ordered {
 
@@ -19,7 +19,7 @@ public class OwnZone implements ApplicationContextInitializer<ConfigurableApplic
         TimeZone.setDefault(TimeZone.getTimeZone("UTC"));
     }
 
-    /** What the machine said before. */
+    /** The machine's original time zone. */
     public static ZoneId ofMachine() {
         return OF_MACHINE;
     }

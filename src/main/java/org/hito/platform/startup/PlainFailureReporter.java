@@ -5,7 +5,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.boot.diagnostics.FailureAnalysisReporter;
 
-/** Says in one line why Hito did not start; Spring's own report of several paragraphs is switched off in the settings. */
+/** Reports a startup failure in one line. Spring's own multi-paragraph report is disabled in the configuration. */
 class PlainFailureReporter implements FailureAnalysisReporter {
 
     private static final Logger LOG = LoggerFactory.getLogger(PlainFailureReporter.class);

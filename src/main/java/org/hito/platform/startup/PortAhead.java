@@ -13,7 +13,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
 
-/** Says that the port is taken before the start has cost anything; the web server finds it out last of all. */
+/** Checks at the beginning of startup that the port is free. The web server would only find out at the very end. */
 public class PortAhead implements ApplicationContextInitializer<ConfigurableApplicationContext>, Ordered {
 
     private static final int DEFAULT = 8080;
@@ -32,12 +32,12 @@ public class PortAhead implements ApplicationContextInitializer<ConfigurableAppl
             socket.setReuseAddress(true);
             socket.bind(new InetSocketAddress(address, port));
         } catch (BindException e) {
-            // without the right to it, or on another machine's address, the web server has its own words
+            // the web server reports other causes itself, such as a missing privilege or another machine's address
             if (String.valueOf(e.getMessage()).toLowerCase(Locale.ROOT).contains("in use")) {
                 throw new StartupRefused(taken(port), e);
             }
         } catch (IOException unclear) {
-            // then the web server tells
+            // the web server will report it
         }
     }
 
@@ -46,7 +46,7 @@ public class PortAhead implements ApplicationContextInitializer<ConfigurableAppl
                 .formatted(port, port + 1);
     }
 
-    /** After {@link SettingsAhead}, which knows a port when it sees one. */
+    /** Runs after {@link SettingsAhead}, which validates the port number. */
     @Override
     public int getOrder() {
         return Ordered.HIGHEST_PRECEDENCE + 1;

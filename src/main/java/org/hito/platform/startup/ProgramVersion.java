@@ -2,10 +2,10 @@ package org.hito.platform.startup;
 
 import org.jspecify.annotations.Nullable;
 
-/** Which Hito this is, as its jar says. */
+/** Hito's version, from the manifest of its jar. */
 public final class ProgramVersion {
 
-    /** Classes that were never put into a jar have none. */
+    /** The version of classes that do not run from a jar. */
     private static final String UNRELEASED = "unreleased";
 
     private ProgramVersion() {}

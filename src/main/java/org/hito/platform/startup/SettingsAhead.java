@@ -5,7 +5,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
 
-/** Says in one sentence that a setting cannot be meant, before anything begins that would stumble over it in many. */
+/** Validates basic settings before startup and reports an invalid one in a single sentence, instead of a long error later. */
 public class SettingsAhead implements ApplicationContextInitializer<ConfigurableApplicationContext>, Ordered {
 
     private static final String POSTGRES = "jdbc:postgresql:";

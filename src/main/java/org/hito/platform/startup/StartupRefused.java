@@ -2,7 +2,7 @@ package org.hito.platform.startup;
 
 import org.jspecify.annotations.Nullable;
 
-/** Hito cannot start and knows why: the message is the whole explanation, written for whoever types the command. */
+/** Thrown if Hito cannot start for a known reason. The message is the complete explanation for the operator. */
 public class StartupRefused extends RuntimeException {
 
     public StartupRefused(String sentence) {

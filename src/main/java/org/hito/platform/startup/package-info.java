@@ -1,6 +1,6 @@
 /**
- * How Hito starts and how it says that it cannot: one sentence instead of a stack trace. It also turns the demonstration
- * on where nobody asked for anything else.
+ * Startup checks and failure reports: one sentence instead of a stack trace. Also activates the demo if nothing else is
+ * configured.
  */
 @NullMarked
 package org.hito.platform.startup;

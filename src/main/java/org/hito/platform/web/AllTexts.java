@@ -14,18 +14,18 @@ import org.hito.platform.SearchWords;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.support.ReloadableResourceBundleMessageSource;
 
-/** The texts of the product, which can also be asked where a word stands. */
+/** The application's message source. It also supports regional overrides and searching messages by word. */
 public class AllTexts extends ReloadableResourceBundleMessageSource {
 
     private volatile Map<String, String> first = Map.of();
     private volatile Locale language = Locale.ROOT;
 
-    /** Texts as they are searched, by their keys: they stay the same while Hito runs. */
+    /** The normalised messages for searching, by key. They do not change while Hito runs. */
     private final Map<Locale, Map<String, String>> plain = new ConcurrentHashMap<>();
 
     private final Map<String, SortedSet<String>> behind = new ConcurrentHashMap<>();
 
-    /** Texts of a language that go before those of the product; an empty one takes the text away. */
+    /** Sets messages of one language that override the bundled ones. An empty message removes the bundled one. */
     public void putFirst(Map<String, String> texts, Locale language) {
         this.language = language;
         this.first = Map.copyOf(texts);
@@ -40,13 +40,13 @@ public class AllTexts extends ReloadableResourceBundleMessageSource {
         return super.resolveCodeWithoutArguments(code, locale);
     }
 
-    /** The text that comes with Hito, whatever a region has put before it. */
+    /** Returns the bundled message, ignoring regional overrides. */
     public @Nullable String shipped(String code, Locale locale) {
         return super.resolveCodeWithoutArguments(code, locale);
     }
 
     /**
-     * Keys of the texts that have the word in this language.
+     * Returns the keys of the messages that contain the word in this language.
      *
      * @param word in lower case and without accents
      */
@@ -63,7 +63,7 @@ public class AllTexts extends ReloadableResourceBundleMessageSource {
                         it -> String.valueOf(it.getKey()), it -> SearchWords.whole(String.valueOf(it.getValue()))));
     }
 
-    /** What stands behind a prefix in the keys that begin with it, by alphabet. */
+    /** Returns the remainders of all keys that start with the prefix, sorted alphabetically. */
     public SortedSet<String> behind(String prefix) {
         return behind.computeIfAbsent(prefix, it -> Collections.unmodifiableSortedSet(endsOfKeys(it)));
     }

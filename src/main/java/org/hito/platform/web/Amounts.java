@@ -6,7 +6,7 @@ import java.text.NumberFormat;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Amounts of money as people read them: "1.250.000,50 COP"; no decimals where there are none. */
+/** Formats amounts of money for display, such as "1.250.000,50 COP". Whole amounts have no decimals. */
 @Component
 public class Amounts {
 
@@ -52,7 +52,7 @@ public class Amounts {
         return format.format(number);
     }
 
-    /** Per cent of a whole, 0 to 100, for a picture; nothing of nothing is nothing. */
+    /** The part as a percentage of the whole, limited to 0 to 100, for charts. Returns 0 if the whole is not positive. */
     public BigDecimal share(BigDecimal part, BigDecimal whole) {
         return whole.signum() <= 0
                 ? BigDecimal.ZERO

@@ -30,7 +30,7 @@ import org.springframework.web.method.HandlerMethod;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The OpenAPI document: what all endpoints have in common, so that none has to repeat it. */
+/** Configures the OpenAPI document with the parts that all endpoints share. */
 @Configuration(proxyBeanMethods = false)
 class ApiDescription {
 
@@ -114,7 +114,7 @@ class ApiDescription {
                 .required(List.of("type", "title", "status", "detail"));
     }
 
-    /** Names that stay when classes and methods around them do not move, and the refusals that each may answer with. */
+    /** Gives each operation a stable id, based on its class and method, and its possible error responses. */
     @Bean
     GlobalOperationCustomizer commonToAll() {
         return (operation, handler) -> {
@@ -138,7 +138,7 @@ class ApiDescription {
         };
     }
 
-    /** What is on record is answered as of a day as well, by whatever method it is. */
+    /** Adds the {@code at} parameter to every GET operation that supports as-of dates. */
     @Bean
     GlobalOpenApiCustomizer daysOfThePast(AsOfPaths asOf) {
         return document -> document.getPaths().forEach((path, item) -> {
@@ -181,13 +181,16 @@ class ApiDescription {
                 + handler.getMethod().getName();
     }
 
-    /** What is made by a POST is answered as an entity of its own, all else as it stands. */
+    /**
+     * Whether the handler creates a resource. Such POST handlers return a {@code ResponseEntity}; all others return the body
+     * directly.
+     */
     private static boolean makes(HandlerMethod handler) {
         return handler.hasMethodAnnotation(PostMapping.class)
                 && handler.getMethod().getReturnType() == ResponseEntity.class;
     }
 
-    /** The document depends on where Hito lies below its server, not on which name that is asked by. */
+    /** The server URL in the document contains only the context path, not the host name of the request. */
     @Bean
     ServerBaseUrlCustomizer withoutAddress() {
         return (address, request) -> URI.create(address).getPath() + "/";

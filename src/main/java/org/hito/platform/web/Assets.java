@@ -8,7 +8,10 @@ import org.springframework.stereotype.Component;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Finds the built file behind a plain name; its own name carries a hash of the content, so it may be cached for ever. */
+/**
+ * Resolves the name of a static asset to its built file. That file's name contains a content hash, so it can be cached for
+ * ever.
+ */
 @Component("assets")
 public class Assets {
     private static final String FOLDER = "/assets/";
@@ -28,7 +31,7 @@ public class Assets {
         return path("sprite.svg") + "#" + name;
     }
 
-    /** Without a built front end (tests that skip it) pages still render, only bare. */
+    /** Without a built front end, as in some tests, pages still render but are unstyled. */
     private static Map<String, String> manifest() throws IOException {
         ClassPathResource file = new ClassPathResource("static/assets/manifest.json");
         if (!file.exists()) {

@@ -18,8 +18,9 @@ import org.springframework.stereotype.Component;
 import org.springframework.util.unit.DataSize;
 
 /**
- * Refuses bodies above {@code hito.max-body}; uploads have the limits of multipart instead. A body that tells that it is too
- * large is refused when it is first read: by then it is known who sent it, and the refusal belongs into the trail.
+ * Rejects request bodies larger than {@code hito.max-body}. Uploads have the multipart limits instead. A body whose declared
+ * length is too large is rejected only when it is first read, because the sender is known by then and the rejection can go
+ * into the audit log.
  */
 @Component
 class BodyLimit {

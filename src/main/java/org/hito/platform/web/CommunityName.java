@@ -4,9 +4,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The name of a community, cut where it begins to tell it from others, so that a narrow page can leave out the rest.
+ * A community's name, split into a generic prefix and its distinctive part, so that narrow screens can omit the prefix.
  *
- * @param shared what all chambers are called, or nothing
+ * @param shared the "chamber of commerce" prefix, or an empty string
  */
 record CommunityName(String shared, String own) {
 

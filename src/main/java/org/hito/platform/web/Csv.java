@@ -11,10 +11,10 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.context.request.ServletRequestAttributes;
 
-/** Lines of comma-separated values (RFC 4180) that no spreadsheet takes for formulas. */
+/** Writes CSV lines (RFC 4180), escaping cells that a spreadsheet would treat as formulas. */
 public final class Csv {
 
-    /** Text that has the mark of its own gets another, so that it comes back as it was. */
+    /** Text that already starts with the escaping apostrophe gets another, so that it is read back unchanged. */
     private static final Pattern FORMULA = Pattern.compile("'*[=+\\-@\\t\\r]");
 
     private static final DateTimeFormatter EXCEL_TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss");
@@ -47,7 +47,7 @@ public final class Csv {
         return cell(value instanceof OffsetDateTime time ? EXCEL_TIME.format(time) : value);
     }
 
-    /** What was written, without the mark that keeps a spreadsheet from calculating it. */
+    /** Returns the original value of a cell, without the apostrophe that escapes a formula. */
     public static String value(String cell) {
         return cell.startsWith("'") && FORMULA.matcher(cell).lookingAt() ? cell.substring(1) : cell;
     }

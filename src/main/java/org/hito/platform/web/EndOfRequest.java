@@ -14,7 +14,10 @@ import org.springframework.web.servlet.HandlerInterceptor;
 import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
-/** Records what had to wait for the end of a request: refusals that a page told by itself, and whatever their transaction took back. */
+/**
+ * Writes the audit entries that were deferred to the end of a request: rejections that a page showed itself, and entries
+ * that the transaction's rollback would have removed.
+ */
 @Component
 class EndOfRequest implements HandlerInterceptor, WebMvcConfigurer {
 

@@ -11,7 +11,7 @@ import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.servlet.ModelAndView;
 
-/** Answers what filters and the container refuse before any controller is reached. */
+/** Renders errors that filters or the servlet container raise before a controller is reached. */
 @Controller
 class ErrorPages implements ErrorController {
 

@@ -22,13 +22,13 @@ import org.springframework.util.function.SingletonSupplier;
 import org.springframework.web.util.UriComponentsBuilder;
 
 /**
- * What the bar on top and the foot of every page say, as {@code frame} in every template. It is asked only while a page
- * is drawn, so a call of the API costs nothing here.
+ * The data for the header and footer of every page, available as {@code frame} in templates. It is evaluated only while a
+ * page is rendered, so it costs API calls nothing.
  */
 @Component("frame")
 public class Frame {
 
-    /** Attribute of a request: the moment that was asked for, of a page that tells of today alone. */
+    /** The request attribute with the requested as-of time, on a page that can only show current data. */
     public static final String NOT_SHOWN = Frame.class.getName() + ".not-shown";
 
     private final HttpServletRequest request;
@@ -67,17 +67,17 @@ public class Frame {
         return CommunityName.of(community.name());
     }
 
-    /** Its name and where it is at work. */
+    /** The community's name and territory. */
     public String getPlace() {
         return community.place();
     }
 
-    /** File name of the logo, or nothing. */
+    /** The file name of the logo, or an empty string. */
     public String getLogo() {
         return community.logo();
     }
 
-    /** The colour of the community without its {@code #}, where it has one of its own. */
+    /** The community's colour without its {@code #}, or null if it uses the default. */
     public @Nullable String getColour() {
         return community.colour().map(it -> it.hex().substring(1)).orElse(null);
     }
@@ -97,18 +97,18 @@ public class Frame {
         return new MainMenu(menu, person, path());
     }
 
-    /** Whether the page now shown lies at or below this path. */
+    /** Whether the current page is at or under this path. */
     public boolean within(String path) {
         String here = path();
         return here.equals(path) || (!path.equals("/") && here.startsWith(path + "/"));
     }
 
-    /** Whether the page now shown is this one. */
+    /** Whether the current page has this path. */
     public boolean at(String path) {
         return path().equals(path);
     }
 
-    /** What somebody has written into the database that this page cannot read. */
+    /** The database values that this page could not parse. */
     public Set<String> getUnknownWords() {
         return StoredWord.unknown();
     }
@@ -125,7 +125,7 @@ public class Frame {
         return getClass().getPackage().getImplementationVersion();
     }
 
-    /** This page again, with one choice of the person in its address. */
+    /** The URL of the current page with one query parameter replaced. */
     public String here(String parameter, String value) {
         return UriComponentsBuilder.fromPath(path())
                 .query(request.getQueryString())
@@ -143,36 +143,39 @@ public class Frame {
                 .toUriString();
     }
 
-    /** The day as of which this page tells, if that is not today. */
+    /** The page's as-of date, or null if it shows current data. */
     public @Nullable LocalDate getAsOf() {
         Instant past = PastMoment.read();
         return past == null ? null : moments.date(past);
     }
 
-    /** The same in words, with its time where one was asked for. */
+    /** The formatted as-of date, with the time if one was requested. */
     public @Nullable String getAsOfWords() {
         Instant past = PastMoment.read();
         String asked = request.getParameter(AsOfPaths.AT);
         return past == null ? null : asked != null && asked.contains("T") ? moments.moment(past) : moments.day(past);
     }
 
-    /** The day that was asked for, of a page that tells of today alone. */
+    /** The requested as-of date, on a page that can only show current data. */
     public @Nullable LocalDate getNotShown() {
         return request.getAttribute(NOT_SHOWN) instanceof Instant asked ? moments.date(asked) : null;
     }
 
-    /** Whether the page now shown can be read as it stood on another day. */
+    /** Whether the current page can be viewed as of a past date. */
     public boolean isOnRecord() {
         FramePerson.Person person = getPerson();
         return person != null && !person.guest() && asOf.isAsOf(path());
     }
 
-    /** The last day that can be asked for, also on a page of the past. */
+    /** The latest selectable as-of date: today, even on a page that shows the past. */
     public LocalDate getLatest() {
         return moments.date(clock.present());
     }
 
-    /** Two days that were asked for in the wrong order, in words: nothing lies between them, and the page says why. Null if all is well. */
+    /**
+     * The formatted {@code from} and {@code to} dates if they are in the wrong order, so that the page can explain its empty
+     * result. Otherwise null.
+     */
     public @Nullable List<String> getBackwards() {
         String from = request.getParameter("from");
         String to = request.getParameter("to");
@@ -188,7 +191,7 @@ public class Frame {
         }
     }
 
-    /** This page as it is today. */
+    /** The URL of the current page without its as-of date. */
     public String getToday() {
         return UriComponentsBuilder.fromPath(path())
                 .query(request.getQueryString())
@@ -197,7 +200,7 @@ public class Frame {
                 .toUriString();
     }
 
-    /** Of the page now shown, without what follows a question mark. */
+    /** The path of the current page, without the query string. */
     public String getPath() {
         return path();
     }

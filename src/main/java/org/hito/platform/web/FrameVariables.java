@@ -4,7 +4,10 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.stereotype.Component;
 import org.thymeleaf.spring6.view.ThymeleafViewResolver;
 
-/** Every template has {@code frame}, {@code assets} and {@code looks}, also those of errors, which no controller advice reaches. */
+/**
+ * Registers {@code frame}, {@code assets} and {@code looks} as variables of every template, including error pages, which
+ * controller advice does not reach.
+ */
 @Component
 class FrameVariables implements SmartInitializingSingleton {
     private final ThymeleafViewResolver views;

@@ -18,9 +18,9 @@ import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandl
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 
 /**
- * Finds who answers a path. Spring holds each path with an id in it against every pattern of the application, hundreds of them,
- * which takes a tenth of a page; here patterns of another length or with other words are passed over before. Everything else stays
- * as the library for htmx has it.
+ * Speeds up the lookup of a request's handler. Spring matches each path that contains an id against all of the several
+ * hundred patterns, which takes a tenth of a page's time. This class first skips patterns with another length or other
+ * literal segments. Everything else is left to the htmx library.
  */
 @Component
 @Primary
@@ -49,7 +49,7 @@ class HandlersByShape implements WebMvcRegistrations {
 
     private static final class Search extends HtmxRequestMappingHandlerMapping {
 
-        /** Of a pattern that may match anything. */
+        /** The shape of a pattern that may match any path. */
         private static final String[] ANY = {};
 
         private final Map<RequestMappingInfo, String[]> shapes = new ConcurrentHashMap<>();
@@ -89,12 +89,12 @@ class HandlersByShape implements WebMvcRegistrations {
             return true;
         }
 
-        /** Neither written in another way nor followed by parameters of its own. */
+        /** Whether a path segment has no percent-encoding and no matrix parameters. */
         private static boolean isPlain(String word) {
             return word.indexOf('%') < 0 && word.indexOf(';') < 0;
         }
 
-        /** The words of its only pattern, empty where anything may stand. */
+        /** The segments of the mapping's only pattern, with an empty string for each variable. */
         private static String[] shape(RequestMappingInfo info) {
             List<String> patterns = List.copyOf(info.getPatternValues());
             if (patterns.size() != 1 || patterns.get(0).matches(".*[*?].*")) {

@@ -14,7 +14,10 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.stereotype.Component;
 import org.springframework.web.filter.OncePerRequestFilter;
 
-/** The interface speaks JSON whatever {@code Accept} says; files and models name their type themselves. */
+/**
+ * Makes the REST API respond in JSON regardless of the {@code Accept} header. Handlers for files and models set their own
+ * content type.
+ */
 @Component
 class JsonOnly extends OncePerRequestFilter {
 

@@ -17,16 +17,19 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 import org.springframework.web.servlet.i18n.CookieLocaleResolver;
 import org.springframework.web.servlet.i18n.LocaleChangeInterceptor;
 
-/** Spanish unless the person chose English or the browser asks for it first; {@code ?lang=en} on any page is the choice. */
+/**
+ * Resolves the user's language: Spanish, unless the user chose English or the browser prefers it. {@code ?lang=en} on any
+ * page sets the choice.
+ */
 @Configuration(proxyBeanMethods = false)
 class Languages implements WebMvcConfigurer {
     static final Locale SPANISH = Locale.forLanguageTag("es");
     private static final Set<String> SPOKEN = Set.of("es", "en");
 
-    /** Pages for everybody set no cookie: the address alone has the choice, and nothing is remembered. */
+    /** Public pages set no cookie: the language is only in the URL and is not remembered. */
     private static final String[] PUBLIC = {"/public", "/public/**"};
 
-    /** Work that no request asked for (timers, the demonstration) speaks Spanish too, whatever the machine speaks. */
+    /** Background work (timers, demo data) also uses Spanish, regardless of the machine's locale. */
     Languages() {
         LocaleContextHolder.setDefaultLocale(SPANISH);
     }

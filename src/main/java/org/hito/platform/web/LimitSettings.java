@@ -4,14 +4,15 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Rate limits, and how many refusals get an audit entry of their own. Zero switches a limit off.
+ * Rate limits, and how many rejections get an audit entry of their own. Zero switches a limit off.
  *
  * @param publicPerMinute requests per minute without sign-in from one network address; 0 for no limit
  * @param uploadsPerHour requests with files per hour from one person; 0 for no limit
  * @param exportsPerHour expensive exports per hour by one person; 0 for no limit
  * @param tablesPerHour downloads of live tables per hour by one person; 0 for no limit
  * @param identicalRefusals identical rejections logged per person in ten minutes before they are summarised; 0 for no limit
- * @param refusalsPerPerson rejections of any kind logged per person in ten minutes before they are summarised; 0 for no limit
+ * @param refusalsPerPerson rejections of any kind logged per person in ten minutes before they are summarised; 0 for no
+ *     limit
  */
 @ConfigurationProperties("hito.limits")
 public record LimitSettings(

@@ -14,7 +14,10 @@ import org.thymeleaf.model.IProcessableElementTag;
 import org.thymeleaf.model.IStandaloneElementTag;
 import org.thymeleaf.spring6.context.SpringContextUtils;
 
-/** Made by the template engine for every page that it writes. */
+/**
+ * A Thymeleaf post-processor that adds the context path and the current as-of date to a page's links. The template engine
+ * creates one for each page.
+ */
 public class LinkPrefix extends AbstractTemplateHandler {
 
     private static final List<String> LINKS = List.of(
@@ -31,15 +34,15 @@ public class LinkPrefix extends AbstractTemplateHandler {
 
     private static final List<String> LEADING = List.of("href", "hx-get");
 
-    /** Leads out of the past. */
+    /** Marks a link that drops the as-of date. */
     private static final String TO_TODAY = "data-today";
 
     private String prefix = "";
 
-    /** The day that is asked for, as it stands in the address of the page. */
+    /** The requested as-of date, as written in the page's URL. */
     private @Nullable String day;
 
-    /** The page tells of today all the same, and only what it leads to is of that day. */
+    /** True if the page itself shows current data, and the as-of date applies only to its links. */
     private boolean ofToday;
 
     @Override
@@ -63,7 +66,7 @@ public class LinkPrefix extends AbstractTemplateHandler {
         }
     }
 
-    /** A field that nobody sees, with the day that is read. */
+    /** Creates a hidden field with the as-of date. */
     private IStandaloneElementTag kept(String read) {
         IModelFactory factory = getContext().getModelFactory();
         IStandaloneElementTag field = factory.createStandaloneElementTag("input", "type", "hidden");
@@ -71,7 +74,7 @@ public class LinkPrefix extends AbstractTemplateHandler {
                 factory.setAttribute(field, "name", AsOfPaths.AT), "value", HtmlUtils.htmlEscape(read, "UTF-8"));
     }
 
-    /** A form that searches, and does so on the day that is read. */
+    /** Whether the tag is a search form that should submit the as-of date. */
     private boolean looksFor(IOpenElementTag tag) {
         String path = tag.getAttributeValue("action");
         return (!ofToday || "search".equals(tag.getAttributeValue("role")))
@@ -86,7 +89,7 @@ public class LinkPrefix extends AbstractTemplateHandler {
         super.handleStandaloneElement(prefixed(tag));
     }
 
-    /** Links stay on the day that is read. */
+    /** Adds the as-of date to a link. */
     private IOpenElementTag asItStood(IOpenElementTag tag) {
         if (day == null) {
             return tag;
@@ -112,7 +115,7 @@ public class LinkPrefix extends AbstractTemplateHandler {
                 "UTF-8");
     }
 
-    /** Whether it makes a difference there which day is read; a page that tells of today alone says so. */
+    /** Whether the as-of date matters for this path. A page that can only show current data says so itself. */
     private boolean isOfADay(String path) {
         return path.startsWith("?")
                 || path.startsWith("/") && !path.startsWith("//") && !asOf().isTimeless(place(path));

@@ -2,14 +2,14 @@ package org.hito.platform.web;
 
 import org.slf4j.MDC;
 
-/** Who is asking, as every line of the log names the person until the request ends. */
+/** Puts the signed-in user's name into the logging context (MDC) until the request ends. */
 public final class LoggedPerson {
 
     private static final String KEY = "person";
 
     private LoggedPerson() {}
 
-    /** Told where a session or token has been read. */
+    /** Called after a session or token has been read. */
     public static void is(String username) {
         MDC.put(KEY, username);
     }

@@ -2,7 +2,7 @@ package org.hito.platform.web;
 
 import java.util.Map;
 
-/** Icon and tone of every status word, so that the same word looks the same on every page. */
+/** Maps each status to the icon and colour of its badge, so that a status looks the same on every page. */
 class Looks {
     private static final Look PLAIN = new Look("circle", "quiet");
 
@@ -116,7 +116,7 @@ class Looks {
             Map.entry("ENDED", new Look("archive", "quiet")),
             Map.entry("DRAFT", new Look("pencil", "quiet")));
 
-    /** @param tone one of good, brand, warm, bad, quiet: the ending of the class {@code badge-} */
+    /** @param tone one of good, brand, warm, bad, quiet: the suffix of the CSS class {@code badge-} */
     record Look(String icon, String tone) {}
 
     public Look of(String status) {

@@ -15,14 +15,14 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Dates and times as people of the community read them, in its time zone. */
+/** Formats dates and times for display, in the community's time zone. */
 @Component("moments")
 public class Moments {
 
-    /** Further away than this nobody counts days of work. */
+    /** Beyond this many days, a distance is not given in working days. */
     private static final int FAR = 366;
 
-    /** From so many months on people speak of years. */
+    /** From this many months on, a distance is given in years. */
     private static final int LONG = 24;
 
     private static final Pattern DAY = Pattern.compile("\\d{4}-\\d{2}-\\d{2}");
@@ -63,7 +63,10 @@ public class Moments {
         return format("d MMM yyyy, HH:mm").format(at.atZone(community.zone()));
     }
 
-    /** A day, several days ("2027-03-12/2027-03-14") or a moment as people write it; any other text stays, also one that somebody typed and that only looks like a day. */
+    /**
+     * Formats an ISO date, date range ("2027-03-12/2027-03-14") or timestamp for display. Any other text is returned
+     * unchanged, including user input that only looks like a date.
+     */
     public String said(String text) {
         try {
             if (DAY.matcher(text).matches()) {
@@ -79,12 +82,12 @@ public class Moments {
         }
     }
 
-    /** "10:32" today, with the day otherwise. */
+    /** "10:32" for today; otherwise the date and the time. */
     public String time(Instant at) {
         return date(at).equals(today()) ? format("HH:mm").format(at.atZone(community.zone())) : moment(at);
     }
 
-    /** "12 mar 2027 (en 5 días hábiles)"; what is far, behind or ahead, is told by months. */
+    /** "12 mar 2027 (en 5 días hábiles)". Distant dates, past or future, are given in months. */
     public String due(Instant at) {
         return due(date(at));
     }

@@ -12,10 +12,10 @@ import java.util.stream.Collectors;
 import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.context.request.ServletRequestAttributes;
 
-/** The path that was asked for, as the application knows it, also while its error is being answered. */
+/** Helpers for the request's path within the application, which also work during an error dispatch. */
 public final class Paths {
 
-    /** Of a request whose first line nobody can read. */
+    /** The path of a request whose request line cannot be parsed. */
     private static final String NONE = "";
 
     private static final Pattern ENCODED = Pattern.compile("(?:%[0-9A-Fa-f]{2})+");
@@ -36,7 +36,7 @@ public final class Paths {
                 : path.substring(Math.min(request.getContextPath().length(), path.length()));
     }
 
-    /** An address with its words as people write them. What has a meaning in addresses stays encoded, and so does what nobody can read. */
+    /** Decodes a URL for display. Reserved and unreadable characters stay encoded. */
     public static String readable(String address) {
         int query = address.indexOf('?') + 1;
         String spaced = query == 0

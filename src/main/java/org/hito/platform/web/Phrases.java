@@ -12,22 +12,22 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
 /**
- * Sentences of {@code i18n} with named placeholders, as history and notices use them: {@code {name}}. The constant of an
- * enumeration is said by its own text: {@code {vote}} of {@code APPROVE} by {@code Vote.APPROVE}, and days and
- * moments as people write them.
+ * Formats {@code i18n} messages with named placeholders such as {@code {name}}, for history and notifications. An enum
+ * constant is replaced by its label: {@code {vote}} with the value {@code APPROVE} uses {@code Vote.APPROVE}. Dates and
+ * times are formatted for display.
  */
 @Component("phrases")
 public class Phrases {
 
     private static final Pattern PLACEHOLDER = Pattern.compile("( ?)\\{([A-Za-z][A-Za-z0-9.]*)}(\\.(?=\\s|$))?");
 
-    /** After these no full stop follows. */
+    /** Matches text that already ends in punctuation, and so needs no full stop. */
     private static final Pattern ENDED = Pattern.compile("(?s).*[.?!…]");
 
     /** The name of a constant, or the code of a milestone. */
     private static final Pattern CONSTANT = Pattern.compile("[A-Z][A-Z_]*|M[1-4]");
 
-    /** As records keep them: digits without points, and the currency. */
+    /** An amount as records store it: digits without grouping, then the currency. */
     private static final Pattern AMOUNT = Pattern.compile("(\\d+(?:\\.\\d+)?) ([A-Z]{3})");
 
     private static final Amounts AMOUNTS = new Amounts();
@@ -41,8 +41,8 @@ public class Phrases {
     }
 
     /**
-     * The sentence in the reader's language; the key itself where there is none. What is not known is left out, with the
-     * space before it.
+     * Returns the message in the user's language, or the key if there is none. A placeholder without a value is omitted,
+     * with the space before it.
      */
     public String say(String key, Map<String, ? extends @Nullable Object> values) {
         String sentence = messages.getMessage(key, null, key, LocaleContextHolder.getLocale());
@@ -56,7 +56,7 @@ public class Phrases {
         });
     }
 
-    /** Constants in words, one after the other: "propuso, ajustó y formuló". */
+    /** Joins the labels of the constants into a list: "propuso, ajustó y formuló". */
     public String and(String keys, List<? extends Enum<?>> constants) {
         List<String> words =
                 constants.stream().map(it -> say(keys + it.name(), Map.of())).toList();

@@ -9,7 +9,7 @@ import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
 
-/** Writes a number in one spelling, wherever it comes from: 120 and not 120.00 where it was read from a column of money. */
+/** Serialises decimals to JSON without trailing zeros: 120 rather than 120.00 from a money column. */
 @Component
 class PlainNumbers implements JsonMapperBuilderCustomizer {
 

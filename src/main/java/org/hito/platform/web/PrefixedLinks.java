@@ -17,8 +17,8 @@ import org.thymeleaf.spring6.SpringTemplateEngine;
 import org.thymeleaf.templatemode.TemplateMode;
 
 /**
- * Templates and code write every path as the application knows it. Where it lies below a path of its server ({@code
- * server.servlet.context-path}), {@link LinkPrefix} puts that before each link once, while the page is written.
+ * Supports deployment under a context path ({@code server.servlet.context-path}). Templates and code write paths without it,
+ * and {@link LinkPrefix} adds it to each link once, while the page is rendered.
  */
 @Configuration(proxyBeanMethods = false)
 class PrefixedLinks {
@@ -52,7 +52,7 @@ class PrefixedLinks {
         }
     }
 
-    /** {@code @{/people}} is what {@code /people} is: the prefix comes later, and once. */
+    /** Makes {@code @{/people}} equal to {@code /people}. The context path is added later, once. */
     private static class PlainLinks extends StandardLinkBuilder {
 
         @Override

@@ -11,7 +11,7 @@ import org.springframework.http.server.ServletServerHttpRequest;
 import org.springframework.web.bind.annotation.ControllerAdvice;
 import org.springframework.web.servlet.mvc.method.annotation.ResponseBodyAdvice;
 
-/** Where something new lies is told as browsers and programs reach it, like the links of pages ({@link PrefixedLinks}). */
+/** Adds the context path to {@code Location} headers, as {@link PrefixedLinks} does for links on pages. */
 @ControllerAdvice
 class PrefixedLocation implements ResponseBodyAdvice<Object> {
 

@@ -8,12 +8,12 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatusCode;
 
 /**
- * A refusal before it is put into words.
+ * An error response before translation.
  *
- * @param type kebab-case name behind {@code urn:hito:problem:}
- * @param members further members of the document
- * @param detail what was wrong, for the record: never what was typed
- * @param recorded whether it belongs into the trail when somebody signed in meets it
+ * @param type the kebab-case name that follows {@code urn:hito:problem:}
+ * @param members further members of the problem document
+ * @param detail what was wrong, for the audit log; never user input
+ * @param recorded whether it is written to the audit log if the user is signed in
  */
 record Problem(
         String type,

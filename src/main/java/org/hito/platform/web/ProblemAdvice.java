@@ -7,7 +7,7 @@ import org.springframework.web.bind.annotation.ControllerAdvice;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.servlet.ModelAndView;
 
-/** Every failure of every controller, and every path that has none, ends here. */
+/** The global exception handler for all controllers, and for paths that have no handler. */
 @ControllerAdvice
 class ProblemAdvice {
 

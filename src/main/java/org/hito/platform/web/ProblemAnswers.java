@@ -22,8 +22,8 @@ import org.springframework.web.util.DisconnectedClientHelper;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Puts a refusal into words: an RFC 9457 document for programs, the page {@code error} for people. Filters use
- * {@link #send}, everything behind them {@link #answer}.
+ * Renders an error: an RFC 9457 document for API clients, or the {@code error} page for browsers. Filters call
+ * {@link #send}; code after the filters calls {@link #answer}.
  */
 @Component
 public class ProblemAnswers {
@@ -50,7 +50,7 @@ public class ProblemAnswers {
         this.limits = limits;
     }
 
-    /** Answers from a filter; the page is drawn by the error dispatch that follows. */
+    /** Sends an error from a filter. A page is rendered by the error dispatch that follows. */
     public void send(Throwable failure, HttpServletRequest request, HttpServletResponse response) throws IOException {
         if (tooLate(failure, request, response)) {
             return;
@@ -65,8 +65,9 @@ public class ProblemAnswers {
     }
 
     /**
-     * Answers a failure behind the dispatcher: the page to draw, or null where the document has been written. One that comes in the middle of an
-     * answer is thrown on, so that the server cuts the connection: what was sent would look whole otherwise.
+     * Handles a failure inside the dispatcher. Returns the page to render, or null if the problem document has been written.
+     * A failure in the middle of a response is rethrown so that the server closes the connection; otherwise the partial
+     * response would look complete.
      */
     @Nullable
     ModelAndView answer(Throwable failure, HttpServletRequest request, HttpServletResponse response) throws Exception {
@@ -79,7 +80,7 @@ public class ProblemAnswers {
         return answer(Problems.of(failure), failure, request, response);
     }
 
-    /** Answers what {@link #send} or the container left behind; nothing, where part of another answer has been sent. */
+    /** Renders the error that {@link #send} or the container stored. Does nothing if the response is already committed. */
     @Nullable
     ModelAndView answerKept(
             int status, @Nullable Throwable failure, HttpServletRequest request, HttpServletResponse response)
@@ -113,7 +114,7 @@ public class ProblemAnswers {
         return page;
     }
 
-    /** What a bare status means, in words. */
+    /** Builds the problem document for a plain HTTP status. */
     Map<String, Object> told(int status, HttpServletRequest request) {
         return told(Problems.ofStatus(status), null, request);
     }
@@ -146,7 +147,7 @@ public class ProblemAnswers {
         return Objects.requireNonNullElse(text, key);
     }
 
-    /** The answer is on its way already, or nobody is there any more to read one. */
+    /** Whether the response is already committed or the client has disconnected. */
     private static boolean tooLate(Throwable failure, HttpServletRequest request, HttpServletResponse response) {
         if (isGone(failure)) {
             LOG.debug("Nobody is there to read the answer: {}", failure.toString());
@@ -163,7 +164,10 @@ public class ProblemAnswers {
         return DisconnectedClientHelper.isClientDisconnectedException(failure);
     }
 
-    /** Programs ask below {@code /api} or prefer JSON; everybody else gets a page. */
+    /**
+     * Whether to respond with a problem document: for requests under {@code /api} and those that prefer JSON. All others get
+     * a page.
+     */
     public static boolean asksForDocument(HttpServletRequest request) {
         String path = Paths.asked(request);
         if (path.equals("/api") || path.startsWith("/api/")) {

@@ -10,7 +10,7 @@ import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 import org.springframework.web.filter.OncePerRequestFilter;
 
-/** Outermost: what fails in a filter is answered like everything else, and no body may be larger than the limit. */
+/** The outermost filter. It renders exceptions from other filters like all other errors, and applies the body size limit. */
 @Component
 @Order(Ordered.HIGHEST_PRECEDENCE + 10)
 class ProblemFilter extends OncePerRequestFilter {
@@ -33,7 +33,7 @@ class ProblemFilter extends OncePerRequestFilter {
             throw e;
         } catch (ServletException | RuntimeException e) {
             if (response.isCommitted()) {
-                // the server cuts the connection, for what was sent would look whole otherwise
+                // makes the server close the connection; otherwise the partial response would look complete
                 throw e;
             }
             answers.send(e, request, response);

@@ -22,15 +22,15 @@ import org.springframework.web.ErrorResponse;
 import org.springframework.web.multipart.MaxUploadSizeExceededException;
 import org.springframework.web.multipart.MultipartException;
 
-/** Says of every failure what it means to whoever asked; what it does not know is our own fault. */
+/** Maps exceptions to the problems reported to the client. An unknown exception is an internal server error. */
 final class Problems {
 
-    /** The engine is known by name only: its types stay in its own modules. */
+    /** Engine exceptions are matched by name, because engine types must stay in the engine's own modules. */
     private static final Map<String, String> OF_ENGINE = Map.of(
             "org.camunda.bpm.engine.OptimisticLockingException", "state-moved",
             "org.camunda.bpm.engine.SuspendedEntityInteractionException", "state-moved");
 
-    /** SQL states of class 22 tell of a value that the database cannot hold, such as a NUL character in a text. */
+    /** SQL states of class 22 indicate a value that the database cannot store, such as a NUL character in a text. */
     private static final String DATA_EXCEPTION = "22";
 
     private static final HttpHeaders RETRY_SOON = new HttpHeaders();
@@ -51,7 +51,7 @@ final class Problems {
         return Problem.of("unexpected", 500);
     }
 
-    /** What a bare status means, for refusals that the container makes. */
+    /** Maps a plain HTTP status to a problem, for errors that the container raises. */
     static Problem ofStatus(int status) {
         return switch (status) {
             case 401 -> Problem.of("not-signed-in", 401);

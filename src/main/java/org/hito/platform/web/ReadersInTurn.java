@@ -16,17 +16,17 @@ import org.springframework.stereotype.Component;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
- * Answers a few readers at a time, in the order in which they came. Fifty at once share the same cores, keep fifty pages in memory and leave
- * Java no time to translate its code, so each of them waits longer. Whoever writes goes past the queue.
+ * Limits the number of concurrent read requests and serves them in order of arrival. Fifty at once would share the same
+ * cores, hold fifty pages in memory and starve the JIT compiler, so each would take longer. Write requests bypass the queue.
  */
 @Component
 @Order(Ordered.HIGHEST_PRECEDENCE + 20)
 class ReadersInTurn extends OncePerRequestFilter {
 
-    /** One works while the others wait for the database. */
+    /** Requests per core: one computes while the others wait for the database. */
     private static final int OF_A_CORE = 3;
 
-    /** What takes longer goes on beside the next one: a report or a slow phone keeps nobody waiting. */
+    /** A request that takes longer releases its slot and continues, so a report or a slow client blocks no other request. */
     private static final Duration TURN = Duration.ofMillis(300);
 
     private final Semaphore turns;

@@ -11,7 +11,7 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import org.hito.platform.RefusalLog.Repeats;
 
-/** Decides which refusals get an audit entry of their own, and counts the others for a summary. */
+/** Decides which rejections get an audit entry of their own, and counts the others for a summary. */
 final class RefusalCounts {
 
     /** Begins with a person's first refusal. */

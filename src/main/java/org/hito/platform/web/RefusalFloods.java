@@ -16,7 +16,7 @@ import org.springframework.context.event.EventListener;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/** Writes refusals to the audit log, and a flood of them as one summary entry once its window has ended. */
+/** Writes rejections to the audit log. A flood of them becomes one summary entry once its time window has ended. */
 @Component
 class RefusalFloods {
 

@@ -16,15 +16,18 @@ import org.springframework.stereotype.Component;
 import org.springframework.web.context.request.ServletRequestAttributes;
 
 /**
- * Puts what a signed-in person was refused on record. By then the refused transaction has ended; a refusal that cannot be
- * recorded is still answered.
+ * Logs the rejected requests of signed-in users in the audit log, after the rejected transaction has ended. The error
+ * response is sent even if logging fails.
  */
 @Component
 class RefusalRecorder {
 
     private static final Logger LOG = LoggerFactory.getLogger(RefusalRecorder.class);
 
-    /** Auditors see all of these: one that does not exist was mistyped, or was not there yet on the day that was asked for. */
+    /**
+     * Auditors can see all of these records, so "not found" means a mistyped id or a record that did not exist yet on the
+     * as-of date.
+     */
     private static final Set<String> SEEN_BY_AUDITORS = Set.of(
             "problem.initiative-not-found",
             "problem.project-not-found",
@@ -35,7 +38,7 @@ class RefusalRecorder {
             "problem.person-not-found",
             "problem.entry-not-found");
 
-    /** A milestone, or a day with or without its time as pages write it. */
+    /** Matches a milestone code, or a formatted date with or without a time. */
     private static final Pattern FIGURE = Pattern.compile("M\\d|\\d{1,2} \\p{L}{3,4}\\.? \\d{4}(, \\d{1,2}:\\d{2})?");
 
     private final RefusalFloods refusals;
@@ -49,7 +52,7 @@ class RefusalRecorder {
     }
 
     void record(Problem problem, HttpServletRequest request) {
-        // one refusal is recorded once, however often it was told
+        // each rejection is logged once, however often it was shown
         AfterRequest.takeTold(new ServletRequestAttributes(request));
         if (!problem.recorded() || currentActor.get().kind() != Actor.Kind.PERSON || mistyped(problem)) {
             return;
@@ -68,7 +71,10 @@ class RefusalRecorder {
         }
     }
 
-    /** A name may have been typed by whoever was refused; amounts, counts, milestones and days are told by Hito alone. */
+    /**
+     * Returns the message arguments if they are safe to log. A name may be user input; amounts, counts, milestones and dates
+     * come only from Hito.
+     */
     private static List<Object> figures(Problem problem) {
         List<Object> told = Arrays.asList(problem.args());
         return problem.detail().equals(problem.messageKey())

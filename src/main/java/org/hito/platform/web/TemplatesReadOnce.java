@@ -7,8 +7,9 @@ import org.thymeleaf.cache.StandardCacheManager;
 import org.thymeleaf.spring6.SpringTemplateEngine;
 
 /**
- * Keeps room for every template, fragment and expression. Thymeleaf remembers 500 expressions by itself, and our pages have
- * twelve times as many: each page read anew what the one before had pushed out. Where memory runs short they go all the same.
+ * Enlarges Thymeleaf's caches to fit every template, fragment and expression. The default is 500 expressions and Hito has
+ * twelve times as many, so each page parsed again what the previous one had evicted. Entries are still evicted when memory
+ * is low.
  */
 @Configuration(proxyBeanMethods = false)
 class TemplatesReadOnce {

@@ -8,7 +8,10 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.core.io.Resource;
 import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 
-/** Every {@code i18n/<module>.properties} is Spanish, its {@code _en} twin English; a new file needs no entry anywhere. */
+/**
+ * Configures the message source. Each {@code i18n/<module>.properties} is Spanish and its {@code _en} counterpart English.
+ * New files are found automatically.
+ */
 @Configuration(proxyBeanMethods = false)
 class Texts {
 

@@ -9,7 +9,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.web.servlet.HandlerInterceptor;
 import org.springframework.web.util.WebUtils;
 
-/** Keeps light or dark in a cookie when a page is asked for with {@code ?theme=}; without one the system decides. */
+/**
+ * Stores the light or dark theme in a cookie when a page is requested with {@code ?theme=}. Without the cookie, the system
+ * preference applies.
+ */
 class ThemeChoice implements HandlerInterceptor {
     private static final String NAME = "theme";
     private static final Set<String> THEMES = Set.of("light", "dark");

@@ -23,8 +23,8 @@ import org.springframework.web.util.HtmlUtils;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Answers what Tomcat refuses before any of our code sees it, such as {@code /%00}: the document or a page without the frame,
- * for there is nobody to draw it.
+ * Renders errors for requests that Tomcat rejects before they reach the application, such as {@code /%00}: a problem
+ * document, or a simple page, since the layout cannot be rendered there.
  */
 @Component
 @Order(Ordered.LOWEST_PRECEDENCE)

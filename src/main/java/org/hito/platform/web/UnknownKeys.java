@@ -19,11 +19,11 @@ import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.deser.DeserializationProblemHandler;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Refuses what a request brings and nobody would read, by name and all of it at once: a key mistyped must not pass for done. */
+/** Rejects a JSON request body with unknown keys and lists them all, so that a mistyped key is not silently ignored. */
 @ControllerAdvice
 class UnknownKeys extends RequestBodyAdviceAdapter implements JsonMapperBuilderCustomizer {
 
-    /** Keys of the body that this thread is reading, or null where it reads none. */
+    /** The unknown keys of the body that this thread is reading, or null if it is reading none. */
     private final ThreadLocal<@Nullable List<String>> found = new ThreadLocal<>();
 
     private final MessageSource texts;
@@ -84,7 +84,7 @@ class UnknownKeys extends RequestBodyAdviceAdapter implements JsonMapperBuilderC
             return false;
         }
 
-        /** A record is made before its unknown keys are told, from a copy that has forgotten where it stood. */
+        /** Jackson reports a record's unknown keys after creating it, from a buffered parser that has lost its position. */
         private static String path(DeserializationContext context, JsonParser parser, String key) {
             JsonParser whole = context.getParser();
             String pointer = whole == null || whole == parser

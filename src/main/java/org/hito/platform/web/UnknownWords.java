@@ -13,7 +13,10 @@ import org.springframework.web.servlet.mvc.method.annotation.ResponseBodyAdvice;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Programs are told beside the answer, as pages are, which words of the database others stand in for. */
+/**
+ * Adds to a JSON response the database values that could not be parsed and were replaced by fallbacks, just as pages show
+ * them.
+ */
 @ControllerAdvice
 @Order(0) // before other advice turns the record into a JSON tree
 class UnknownWords implements ResponseBodyAdvice<Object> {

@@ -14,14 +14,14 @@ import org.springframework.boot.tomcat.autoconfigure.TomcatServerProperties;
 import org.springframework.stereotype.Component;
 
 /**
- * Gives a request to the thread that was busy last. Tomcat takes the one that has rested longest, and as each thread prefers its own
- * connection, requests would go round all processes of PostgreSQL: each plans their queries anew, and none finds its memory in the
- * processor's caches.
+ * A Tomcat executor that gives each request to the most recently used thread. Tomcat's own takes the longest idle one. As
+ * each thread prefers its own connection, requests would then rotate through all PostgreSQL processes, each planning the
+ * queries again with cold CPU caches.
  */
 @Component
 class WarmThreads implements Executor, TomcatProtocolHandlerCustomizer<ProtocolHandler>, AutoCloseable {
 
-    /** This kind of pool stacks its idle threads, but has neither a limit nor a queue. */
+    /** This pool reuses idle threads in LIFO order, but has neither a limit nor a queue. */
     private final ExecutorService threads =
             Executors.newCachedThreadPool(new TaskThreadFactory("http-", true, Thread.NORM_PRIORITY));
 
@@ -33,7 +33,7 @@ class WarmThreads implements Executor, TomcatProtocolHandlerCustomizer<ProtocolH
         this.waiting = new LinkedBlockingQueue<>(tomcat.getThreads().getMaxQueueCapacity());
     }
 
-    /** Whoever has asked for virtual threads keeps them. */
+    /** Keeps an executor that is already configured, such as one for virtual threads. */
     @Override
     public void customize(ProtocolHandler protocol) {
         if (protocol.getExecutor() == null) {
@@ -67,17 +67,17 @@ class WarmThreads implements Executor, TomcatProtocolHandlerCustomizer<ProtocolH
         try {
             for (Runnable next = waiting.poll(); next != null; next = waiting.poll()) {
                 next.run();
-                // an interruption was meant for that request, not for the next one
+                // an interrupt was meant for that request, not for the next one
                 Thread.interrupted();
             }
         } finally {
             places.release();
-            // one that came just now has found no place
+            // a request that has just arrived may have found no free slot
             wake();
         }
     }
 
-    /** The server has waited for its requests before. */
+    /** The server has already waited for its running requests. */
     @Override
     public void close() {
         waiting.clear();
