@@ -4,12 +4,12 @@ import java.util.List;
 import org.hito.project.register.Gate;
 
 /**
- * What was found when a project reached a gate.
+ * The result of assessing a project when it reaches a gate.
  *
- * @param unmet keys of what must be met and is not
+ * @param unmet keys of the mandatory criteria that are not met
  * @param score 0 to 100
- * @param source decision table of the weights with its version
- * @param rules rows of the table that applied
+ * @param source the decision table of the weights, with its version
+ * @param rules the rows of the table that applied
  */
 public record Assessment(
         Gate gate, List<String> unmet, int score, List<Part> parts, String source, List<String> rules) {

@@ -17,7 +17,7 @@ import org.hito.audit.record.TrailedRows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Declares the assessments of a project at its gates, and the warnings about its scope with their answers. */
+/** Declares the record types for a project's gate assessments, and for its scope flags with their answers. */
 @Component
 class AssessmentRecords implements RecordDeclaration {
 
@@ -107,7 +107,7 @@ class AssessmentRecords implements RecordDeclaration {
                         .since(ANSWERS));
     }
 
-    /** Each look at the scope begins without answers. */
+    /** Each new scope check starts without answers. */
     private static @Nullable Object answered(String event, @Nullable Object answers) {
         if (!event.equals(ANSWERED)) {
             return NOTHING;

@@ -10,7 +10,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Findings at gates, in their order; the table refuses any change. */
+/** Stores the gate assessments of projects in order. The table is append-only. */
 @Component
 public class Assessments {
 
@@ -24,7 +24,7 @@ public class Assessments {
         this.clock = clock;
     }
 
-    /** @param sha256 fingerprint of what is kept */
+    /** @param sha256 the hash of the stored assessment */
     public record Kept(String sha256, Instant at) {}
 
     public Kept keep(UUID project, Assessment found) {

@@ -12,7 +12,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Holds a screened project against the scope of the direction. */
+/**
+ * Checks whether a screened project is within the remit of the initiative's management, and stores a scope flag for each
+ * point that is not.
+ */
 @Component
 public class CheckScope {
 
@@ -30,7 +33,7 @@ public class CheckScope {
         this.trail = trail;
     }
 
-    /** Whether something was flagged. */
+    /** Returns whether any flag was raised. */
     @Transactional(propagation = Propagation.MANDATORY)
     public boolean execute(UUID id, String processDefinitionId) {
         Project project = projects.get(id);
@@ -47,7 +50,7 @@ public class CheckScope {
         return !found.isEmpty();
     }
 
-    /** The director answers every flag, in their order. */
+    /** Stores the director's answers, one for each flag in order. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void answer(UUID id, List<String> told) {
         for (int position = 0; position < told.size(); position++) {

@@ -6,12 +6,12 @@ import org.hito.project.register.Gate;
 import org.hito.workflow.engine.Decisions;
 import org.hito.workflow.engine.Decisions.Evaluation;
 
-/** The weights of what is valued at a gate, as the decision table of the region has them, and the score that they make. */
+/** Calculates a project's score at a gate from its ratings and the criteria weights in the region's decision table. */
 public final class GateCriteria {
 
     public static final String DECISION = "gate-criteria";
 
-    /** What a rating is worth of the weight of its criterion, in per cent. */
+    /** The percentage of a criterion's weight that each rating earns. */
     private static final Map<String, Integer> WORTH = Map.of("HIGH", 100, "MEDIUM", 67, "LOW", 33, "NONE", 0);
 
     private GateCriteria() {}

@@ -10,12 +10,12 @@ import org.hito.project.register.GateRule;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A decision at a gate, as it stays on record.
+ * A stored decision on a project at a gate.
  *
- * @param decidedBy the director or whoever decided instead, or null where a council did
- * @param rule by which that person was the one to decide; null where a council did, and in older decisions
- * @param item what the council was asked, or null
- * @param released money that it set free
+ * @param decidedBy the director or the person who decided instead; null if a council decided
+ * @param rule the rule that made this person the decider; null if a council decided, and in older decisions
+ * @param item the matter put to the council, or null
+ * @param released the money that the decision released
  */
 public record GateDecision(
         int number,

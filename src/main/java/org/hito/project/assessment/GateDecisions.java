@@ -9,7 +9,7 @@ import org.hito.project.register.GateOutcome;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Decisions at gates, in their order; the table refuses any change. */
+/** Stores the gate decisions of projects in order. The table is append-only. */
 @Component
 public class GateDecisions {
 
@@ -55,7 +55,7 @@ public class GateDecisions {
                 .isPresent();
     }
 
-    /** Keeps a decision on a project whose row is locked. */
+    /** Stores a decision. The caller must have locked the project's row. */
     public void keep(UUID project, GateDecision decision) {
         jdbc.sql(
                         """

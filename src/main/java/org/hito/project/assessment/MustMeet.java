@@ -6,13 +6,13 @@ import java.util.Map;
 import org.hito.project.register.Gate;
 import org.hito.project.register.Project;
 
-/** What must be there before a project goes on; each lack blocks. */
+/** The mandatory criteria of each gate. Any unmet criterion blocks the project. */
 public final class MustMeet {
 
-    /** A firm gives something to every project (Q37). */
+    /** Every project needs a contribution from a firm (Q37). */
     static final String FIRM_CONTRIBUTION = "firmContribution";
 
-    /** No condition of the council's approval has lapsed and stops the money that the gate would release. */
+    /** No lapsed condition of the council's approval freezes the money that the gate would release. */
     static final String CONDITIONS_KEPT = "conditionsKept";
 
     private static final Map<Gate, List<String>> TICKS = Map.of(
@@ -25,9 +25,9 @@ public final class MustMeet {
     private MustMeet() {}
 
     /**
-     * Keys of what is not met at the gate before which the project stands, in the order of its form.
+     * Returns the keys of the unmet criteria at the project's next gate, in form order.
      *
-     * @param firmGives whether a firm has promised something to the project
+     * @param firmGives whether a firm has pledged a contribution to the project
      */
     public static List<String> unmet(Project project, Map<String, String> answers, boolean firmGives) {
         List<String> unmet = new ArrayList<>(TICKS.getOrDefault(project.gate(), List.of()).stream()
@@ -36,7 +36,7 @@ public final class MustMeet {
         if (project.gate() == Gate.G2 && !firmGives) {
             unmet.add(FIRM_CONTRIBUTION);
         }
-        // At G2 it is for the council to say again whether a project goes on that it stopped.
+        // At G2 the council itself decides again whether a project that it stopped may continue.
         if (project.gate().compareTo(Gate.G2) > 0 && project.stopped()) {
             unmet.add(CONDITIONS_KEPT);
         }

@@ -3,11 +3,11 @@ package org.hito.project.assessment;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A point outside the scope of the direction.
+ * A warning that part of a project is outside the remit of the initiative's management.
  *
- * @param rule which it cites, e.g. {@code Q30.1}
- * @param reason constant of its sentence, {@code reason.scope-of-direction.<REASON>}
- * @param answer of the director, or null while there is none
+ * @param rule the rule that it cites, e.g. {@code Q30.1}
+ * @param reason the constant in its message key, {@code reason.scope-of-direction.<REASON>}
+ * @param answer the director's answer, or null if there is none yet
  */
 public record ScopeFlag(String rule, String reason, @Nullable String answer) {
 

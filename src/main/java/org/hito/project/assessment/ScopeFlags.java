@@ -5,7 +5,7 @@ import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** What the last screening of a project flagged, and what was answered. */
+/** Stores the scope flags of a project's latest screening and their answers. */
 @Component
 public class ScopeFlags {
 

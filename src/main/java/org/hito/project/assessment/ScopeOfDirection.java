@@ -5,12 +5,15 @@ import java.util.List;
 import java.util.Map;
 import org.hito.workflow.engine.Decisions.Evaluation;
 
-/** What the direction of an initiative does and does not do (Q30), asked by facts and flagged by a decision table. */
+/**
+ * Maps screening answers to the decision table that defines the remit of an initiative's management (Q30), and its result to
+ * scope flags.
+ */
 public final class ScopeOfDirection {
 
     static final String DECISION = "scope-of-direction";
 
-    /** Keys of the facts, in the order of the form. */
+    /** The keys of the screening questions, in form order. */
     public static final List<String> FACTS =
             List.of("institutionalGap", "otherAgenda", "purpose", "operativeTasks", "problem", "horizon", "decisions");
 

@@ -1,4 +1,4 @@
-/** What a gate looks at: criteria, the scope of the direction, what was assessed and what was decided before. */
+/** The basis of a gate decision: criteria, scope flags, assessments and earlier decisions. */
 @NullMarked
 package org.hito.project.assessment;
 

@@ -23,7 +23,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Puts a macro project before the promoter council: its sheet is frozen, and the council is asked to release its money. */
+/** Submits a macro project to the promoter council: freezes its project sheet and asks the council to release its money. */
 @Component
 class AskCouncil {
 
@@ -44,7 +44,7 @@ class AskCouncil {
         this.clock = clock;
     }
 
-    /** The item that the council now has before it. */
+    /** Returns the id of the matter opened in the council. */
     @Transactional(propagation = Propagation.MANDATORY)
     UUID execute(Project project, Initiative initiative) {
         UUID body = initiative.body();
@@ -76,7 +76,7 @@ class AskCouncil {
         return item;
     }
 
-    /** Firms that benefit: a seat of one of them is proposed for recusal. */
+    /** Returns the firms that benefit. Their seats are proposed for recusal. */
     private static List<String> parties(Project project) {
         return project.partners().stream()
                 .filter(it -> it.kind() == ActorKind.FIRM)

@@ -18,14 +18,14 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Puts a project before whoever decides at its gate. At G2 a macro project goes before the promoter council, as does one
- * whose money stopped by a condition of that council or that it rejected; the others are
- * for the director, who hears the advisory council where the initiative has one with somebody in it.
+ * Routes a project to the decider of its gate. At G2 the promoter council decides on macro projects, on projects that it
+ * rejected, and on projects whose money was frozen by one of its conditions. The director decides on all others, after
+ * consulting the advisory council if the initiative has one with members.
  */
 @Component
 public class AskDecider {
 
-    /** Who decides: the director, alone or having heard the advisers, or the council. */
+    /** Who decides: the director alone, the director after consulting the advisers, or the council. */
     public enum Decider {
         DIRECTOR,
         ADVISED,
@@ -33,8 +33,8 @@ public class AskDecider {
     }
 
     /**
-     * @param item what the council was asked, or null
-     * @param request what the advisers were asked, or null
+     * @param item the matter put to the council, or null
+     * @param request the consultation sent to the advisers, or null
      */
     public record Asked(Decider decider, @Nullable UUID item, @Nullable UUID request) {
 
@@ -85,7 +85,10 @@ public class AskDecider {
                 .orElse(Asked.NOBODY);
     }
 
-    /** The advisers said what they think before it was put on hold or cancelled, unless it could not be decided then. */
+    /**
+     * Whether the advisers were already consulted at this gate before the project was put on hold or cancelled. They were
+     * not if the project could not be decided then.
+     */
     private boolean alreadyAdvised(Project project) {
         List<GateDecision> decided = decisions.of(project.id());
         GateDecision last = decided.get(decided.size() - 1);

@@ -17,7 +17,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Looks at what a project brings to its gate. A hold whose day has passed ends first. */
+/** Assesses a project against the criteria of its gate. An expired hold is ended first. */
 @Component
 public class AssessGate {
 
@@ -46,7 +46,7 @@ public class AssessGate {
         this.trail = trail;
     }
 
-    /** Whether everything is there that must be. */
+    /** Returns whether all mandatory criteria are met. */
     @Transactional(propagation = Propagation.MANDATORY)
     public boolean execute(UUID id, String processDefinitionId) {
         resumeProject.ifHeld(id);

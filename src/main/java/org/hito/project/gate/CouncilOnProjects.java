@@ -25,8 +25,8 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * What the council decides about a project moves it, in the transaction of the decision. Items that brought no sheet are none
- * of ours.
+ * Applies a council's decisions to the project concerned, in the transaction of the decision. Matters without a project
+ * sheet are ignored.
  */
 @Component
 class CouncilOnProjects {
@@ -55,7 +55,7 @@ class CouncilOnProjects {
                         new Verdict(outcome(event.outcome()), null, grounds(event), null, event.item())));
     }
 
-    /** What its members wrote, by their institutions; that the council decided is said by the item. */
+    /** Joins the members' remarks, each with its institution. The matter itself already shows that the council decided. */
     private static String grounds(RoundClosed event) {
         return event.remarks().stream()
                 .filter(it -> !it.grounds().isBlank())
@@ -93,7 +93,7 @@ class CouncilOnProjects {
                 }));
     }
 
-    /** A condition of the approval was not met by its date: nothing more is spent, and no gate releases more. */
+    /** A condition of the approval was not met by its deadline: spending stops, and no gate releases more money. */
     @EventListener
     @Transactional(propagation = Propagation.MANDATORY)
     public void on(ConditionLapsed event) {
@@ -106,7 +106,7 @@ class CouncilOnProjects {
         });
     }
 
-    /** It was met late or waived after all: the money that it stopped moves again, unless another condition stops it too. */
+    /** A lapsed condition was met late or waived: the money is unfrozen, unless another condition also freezes it. */
     @EventListener
     @Transactional(propagation = Propagation.MANDATORY)
     public void on(LapseMadeGood event) {
@@ -129,7 +129,10 @@ class CouncilOnProjects {
         return project;
     }
 
-    /** A gate that waits for its director is looked at again, at what the project is now. */
+    /**
+     * Sends a message to the gate process, so that a gate awaiting the director is assessed again with the project's current
+     * state.
+     */
     private void tell(String message, UUID project) {
         processes.tell(message, ProjectModels.GATE, project.toString(), Map.of());
     }

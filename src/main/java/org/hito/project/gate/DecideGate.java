@@ -33,7 +33,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** A decision at the gate before which a project stands: a person's, or the resolution of a council. */
+/** Records a decision at a project's current gate, made by a person or by a council. */
 @Component
 public class DecideGate {
 
@@ -77,7 +77,7 @@ public class DecideGate {
         this.conditions = conditions;
     }
 
-    /** What is decided, by whom and why. */
+    /** The outcome, the decider and the reason. */
     public record Verdict(
             GateOutcome outcome,
             @Nullable LocalDate until,
@@ -90,7 +90,7 @@ public class DecideGate {
         Instant now = clock.instant();
         UUID item = verdict.item();
         boolean approved = item != null && verdict.outcome() == GateOutcome.GO;
-        // Conditions are locked before the project, as when time or a person settles them.
+        // Lock the conditions before the project, in the same order as when a deadline or a person settles them.
         if (ends(projects.get(id), verdict.outcome())) {
             overtakeConditions.allOf(sheets.items(id));
         } else if (approved) {
@@ -100,7 +100,7 @@ public class DecideGate {
             Gate gate = project.gate();
             GateRule rule = rule(project, verdict.person());
             boolean freed = approved && project.approvedAgain();
-            // A council's approval is a vote of its own, and a ballot must not fail.
+            // Checked only for a person's decision: a council approves by voting, and a ballot must not fail.
             if (verdict.person() != null && verdict.outcome() == GateOutcome.GO) {
                 toRelease(project).require();
             }
@@ -145,7 +145,7 @@ public class DecideGate {
         });
     }
 
-    /** Whether the money that going on would release may be released now. */
+    /** Whether the money that passing the gate would release may be released now. */
     public Permission toRelease(Project project) {
         return project.nextRelease().signum() == 0
                 ? Permission.granted()
@@ -154,7 +154,10 @@ public class DecideGate {
                         .reduce(Permission.granted(), Permission::and);
     }
 
-    /** Whoever directs did not see it happen where gates are by two; what a council decides stands on the start page. */
+    /**
+     * Notifies the director if another person decided under separation of duties. Council decisions appear on the start page
+     * instead.
+     */
     private void tell(Project project, Gate gate, Verdict verdict, @Nullable GateRule rule) {
         if (rule == null || rule == GateRule.DIRECTOR || rule == GateRule.NOBODY_ELSE) {
             return;
@@ -176,7 +179,7 @@ public class DecideGate {
                 project.initiative());
     }
 
-    /** The rule by which this person decides here, and nobody who may not; null where a council did. */
+    /** Returns the rule that lets this person decide, and throws if the person may not. Returns null if a council decided. */
     private @Nullable GateRule rule(Project project, @Nullable UUID person) {
         if (person == null) {
             return null;
@@ -190,7 +193,7 @@ public class DecideGate {
         return outcome == GateOutcome.KILL || (outcome == GateOutcome.GO && project.gate() == Gate.G4);
     }
 
-    /** What was found on the way to the gate, and at G2 that a firm still gives something (Q37). */
+    /** Whether the assessment found all mandatory criteria met and, at G2, a firm still contributes (Q37). */
     private boolean mustMet(Project project) {
         return found(project) && (project.gate() != Gate.G2 || funding.hasOneOfAFirm(project));
     }

@@ -28,7 +28,7 @@ public class EnterStage {
         this.decisions = decisions;
     }
 
-    /** What work the stage asks for; a new idea and a reopened project go straight to the gate. */
+    /** Returns the work that the stage requires. A new idea and a reopened project go straight to the gate. */
     @Transactional(propagation = Propagation.MANDATORY)
     public Work execute(UUID id, @Nullable Gate gate) {
         GateDecision latest = decisions.latest(id).orElse(null);
@@ -50,7 +50,7 @@ public class EnterStage {
         };
     }
 
-    /** What is done in a stage before its gate. */
+    /** The work done in a stage before its gate. */
     public enum Work {
         NONE,
         REVISE_IDEA,

@@ -8,7 +8,7 @@ import org.springframework.context.event.EventListener;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/** Looks at the start, when settings may be others, and every hour whether gates wait for those who decide at them. */
+/** Reassigns open gate tasks to their current deciders every hour, and at startup because the settings may have changed. */
 @Component
 class GateClock {
 

@@ -20,7 +20,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Asks the advisory council about a project before its money is decided, never for more than an opinion (Q31). */
+/** Consults the advisory council on a project before its funding is decided. The answer is only an opinion (Q31). */
 @Component
 class HearAdvisers {
 
@@ -49,7 +49,7 @@ class HearAdvisers {
         this.clock = clock;
     }
 
-    /** The request, or empty where nobody can be asked. */
+    /** Returns the id of the consultation, or empty if there are no advisers to ask. */
     @Transactional(propagation = Propagation.MANDATORY)
     Optional<UUID> execute(Project project, Initiative initiative) {
         UUID body = initiative.advisoryBody();

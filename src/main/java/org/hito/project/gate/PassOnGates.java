@@ -19,8 +19,8 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Gives gates that wait to whoever decides there now: a setting, a seat or a director may have changed since they were reached,
- * and nothing waits for somebody who may not.
+ * Reassigns open gate tasks to their current deciders. A setting, a seat or the director may have changed since the gate was
+ * reached, and no task should wait for a person who may not decide it.
  */
 @Component
 public class PassOnGates {
@@ -37,14 +37,14 @@ public class PassOnGates {
         this.trail = trail;
     }
 
-    /** Whoever directs now may have proposed what waits, or the director before may have. */
+    /** The new or the previous director may be the author of a waiting project. */
     @EventListener
     @Transactional(propagation = Propagation.MANDATORY)
     public void on(DirectionPassed event) {
         waiting().filter(it -> event.initiative().equals(it.initiative())).forEach(this::passOn);
     }
 
-    /** The community may have parted who proposes from who decides, or named somebody else. */
+    /** The community may have turned on separation of duties or named another decider. */
     @EventListener
     @Transactional(propagation = Propagation.MANDATORY)
     public void on(SettingChanged event) {

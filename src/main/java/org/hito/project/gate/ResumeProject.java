@@ -11,7 +11,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Ends the hold of a project, by its director or because the day has passed. */
+/** Ends a project's hold, at the director's request or because the hold has expired. */
 @Component
 public class ResumeProject {
 
@@ -23,7 +23,7 @@ public class ResumeProject {
         this.trail = trail;
     }
 
-    /** The director's grounds. */
+    /** Ends the hold early, with the director's reason. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void execute(UUID id, String grounds) {
         resumed(id, grounds);

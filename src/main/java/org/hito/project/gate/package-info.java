@@ -1,4 +1,7 @@
-/** Gates decide whether a project goes on: who is asked, what they are told, and what follows. */
+/**
+ * Gates decide whether a project continues. This package routes the project to its decider, records the decision and applies
+ * its effects.
+ */
 @NullMarked
 package org.hito.project.gate;
 

@@ -10,7 +10,7 @@ import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.springframework.stereotype.Component;
 
-/** Who can belong to a working group: everybody who may sign in, administrators and auditors apart. */
+/** Lists the people who can join a working group: all enabled users except administrators and auditors. */
 @Component
 class Candidates {
 
@@ -20,7 +20,7 @@ class Candidates {
         this.people = people;
     }
 
-    /** @param members who belong to it already, whatever has become of them */
+    /** @param members the current members, who are listed even if they no longer qualify */
     List<FormOption> options(Collection<UUID> members) {
         Map<UUID, PersonView> offered = new LinkedHashMap<>();
         people.enabled().stream()

@@ -114,7 +114,10 @@ public class ChangeWorkingGroup
         return group;
     }
 
-    /** Whoever carries a project never votes on it, and the roll of a vote is settled when it opens. */
+    /**
+     * Rejects a new member who may vote on one of the group's projects. A project's group never votes on it, and the voters
+     * are fixed when a round opens.
+     */
     private void mustNotVote(WorkingGroup group, List<UUID> joined) {
         for (UUID id : joined.isEmpty() ? List.<UUID>of() : projects.running(group)) {
             Project project = projects.locked(id);
@@ -127,7 +130,7 @@ public class ChangeWorkingGroup
         }
     }
 
-    /** Members of one that the other does not have. */
+    /** Returns the members of the first group who are not in the second. */
     private static List<UUID> others(WorkingGroup one, WorkingGroup other) {
         return one.members().stream()
                 .filter(it -> !other.members().contains(it))

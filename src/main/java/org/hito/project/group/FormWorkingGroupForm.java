@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.project.register.WorkingGroup;
 
-/** What forming a working group asks for, and changing one. */
+/** The form data for forming or changing a working group. */
 public record FormWorkingGroupForm(String theme, String purpose, List<UUID> members) {
 
     WorkingGroup group(UUID id, UUID initiative) {

@@ -5,7 +5,7 @@ import java.util.Map;
 import org.hito.platform.ProblemException;
 import org.springframework.http.HttpStatus;
 
-/** More was to be spent than gates have released; what is left is told. */
+/** Thrown when an expense exceeds the money that the gates have released. It reports the amount left. */
 public class BeyondReleased extends ProblemException {
 
     private final transient BigDecimal left;

@@ -4,19 +4,19 @@ import org.hito.platform.ProblemException;
 import org.hito.project.register.Project;
 import org.springframework.http.HttpStatus;
 
-/** The money of a project does not leave, whatever was released. */
+/** Thrown when a project's money is frozen, so that even released money cannot be spent. */
 public class FundsFrozen extends ProblemException {
 
     static FundsFrozen of(Project project) {
         return new FundsFrozen("problem.funds-frozen." + why(project));
     }
 
-    /** @param message key of why, and what to do about it */
+    /** @param message the key of a message that gives the reason and the remedy */
     FundsFrozen(String message) {
         super(message);
     }
 
-    /** HELD, KILLED, CLOSED, or STOPPED while it runs otherwise. */
+    /** Returns HELD, KILLED or CLOSED, or STOPPED for a running project with a lapsed condition. */
     public static String why(Project project) {
         return project.running() && project.stopped()
                 ? "STOPPED"

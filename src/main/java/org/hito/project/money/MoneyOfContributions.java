@@ -29,7 +29,10 @@ import org.hito.workflow.task.FormCommands;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What the gates of a project say about the contributions to it: its row is locked before theirs. */
+/**
+ * Applies a project's gate and spending rules to the contributions that fund it. The project's row is locked before the
+ * contributions' rows.
+ */
 @Component
 class MoneyOfContributions implements FundedProjects {
 
@@ -167,7 +170,7 @@ class MoneyOfContributions implements FundedProjects {
         return noMoneyToFirms.benefits(locked(of), payee);
     }
 
-    /** Between the assessment of what a formulated project has and its end a firm gives something to it (Q37). */
+    /** From its G2 assessment until it ends, a project must have a contribution from a firm (Q37). */
     @Override
     public Permission spares(Contribution it) {
         Project project = projects.get(Objects.requireNonNull(it.project()));

@@ -10,7 +10,10 @@ import org.hito.project.register.Project;
 import org.hito.workflow.task.Answers;
 import org.springframework.stereotype.Component;
 
-/** The initiative hands no money to firms (Q21): neither as support, nor by paying those whom the project is for. */
+/**
+ * Enforces the rule that an initiative gives no money to firms (Q21), either as support or by paying a project's
+ * beneficiaries.
+ */
 @Component
 class NoMoneyToFirms {
 
@@ -29,7 +32,7 @@ class NoMoneyToFirms {
         return errors;
     }
 
-    /** Whether who is paid is a firm of the cluster, or one that the project is for. */
+    /** Whether the payee is a firm of the cluster or a beneficiary of the project. */
     boolean benefits(Project project, String payee) {
         String name = FirmsOfCluster.plain(payee);
         return firms.of(project.initiative()).test(payee)

@@ -21,7 +21,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** What a formulated project is promised, in the records of the initiative: partners take part if the rules admit them, who only gives does not. */
+/**
+ * Registers a formulated project's partners and pledged contributions in the initiative. Partners become participants if the
+ * eligibility rules admit them; mere contributors do not.
+ */
 @Component
 public class ProjectFunding {
 

@@ -49,22 +49,25 @@ class ProjectRecords implements RecordDeclaration {
     private static final String BODY = "body";
     private static final String NUMBER = "number";
 
-    /** Of what a sheet says, with the one beside it where that is another. */
+    /** The hash of the sheet's content, followed by the stored hash if the two differ. */
     private static final String FINGERPRINT =
             """
             (SELECT concat_ws(' ', it, nullif(s.sha256, it)) FROM encode(sha256(convert_to(s.content, 'UTF8')), 'hex') it)""";
 
-    /** Sheets are counted, and no entry tells a number: one that has another than its own has one that nobody gave. */
+    /**
+     * The sheet's number if it differs from the sheet's position. No audit entry has the number, so a wrong one appears as a
+     * mismatch.
+     */
     private static final String OTHER_NUMBER =
             """
             CASE WHEN s.number <> (SELECT count(*) FROM project_sheet o WHERE o.project = s.project AND (o.at, o.number) <= (s.at, s.number))
               THEN s.number END AS number, """;
 
-    /** The same of the council: its own entry tells it. */
+    /** Likewise the sheet's council, if it differs from the matter's. The matter's own audit entry has the council. */
     private static final String OTHER_BODY =
             "CASE WHEN s.body <> (SELECT i.body FROM council_item i WHERE i.id = s.item) THEN s.body END AS body";
 
-    /** Entries that say what a project costs by then. */
+    /** The audit events that record the project's current budget. */
     private static final Set<String> BUDGETED = Set.of(
             ProjectTrail.IMPORTED,
             "project.proposed",
@@ -75,7 +78,7 @@ class ProjectRecords implements RecordDeclaration {
             "project.results-reported",
             "project.gate-decided");
 
-    /** Of these, the ones by which forms tell about criteria. */
+    /** Those of them that also record form answers about the criteria. */
     private static final Set<String> TOLD = Set.of(
             ProjectTrail.IMPORTED,
             "project.proposed",
@@ -96,7 +99,7 @@ class ProjectRecords implements RecordDeclaration {
 
     private static final List<String> IDEA = List.of("summary", "targetPublic", "intervention", "bottleneck");
 
-    /** What is done, by whom, and what is to come of it. */
+    /** The fields that describe the work: deliverables, expected results and partners. */
     private static final List<String> WORK = List.of("deliverables", "results", "partners");
 
     private static final String GO = GateOutcome.GO.name();
@@ -114,7 +117,7 @@ class ProjectRecords implements RecordDeclaration {
             "project.handed-over",
             "project.ended-with-initiative");
 
-    /** What a project does after a decision at its gate, and after what moves it without one. */
+    /** Maps each gate decision, and each event that changes the status without one, to the resulting state. */
     private static final Map<String, String> MOVED = Map.ofEntries(
             Map.entry("GO", GO),
             Map.entry("RECYCLE", GO),
@@ -311,7 +314,7 @@ class ProjectRecords implements RecordDeclaration {
                                 SELECT id AS project, initiative, 'G4' AS gate, CASE status WHEN 'CLOSED' THEN 'GO' END AS decision FROM project
                                 """),
                         (event, decision) -> GO.equals(decision) ? decision : null),
-                // one that passed its last gate is closed, which the kind before tells
+                // A project that passed its last gate is closed; the previous comparison covers that.
                 new Comparison(
                         PROJECT,
                         MOVING,
@@ -452,7 +455,7 @@ class ProjectRecords implements RecordDeclaration {
                         List.of("sha256", BODY, NUMBER),
                         EACH,
                         sheets("s.item, " + FINGERPRINT + " AS sha256, " + OTHER_BODY, "s.item IS NOT NULL")),
-                // advisers get nothing else
+                // The sheet is the only evidence that advisers receive.
                 new Comparison(
                         SHEET,
                         Set.of("council.opinions-asked"),
@@ -528,7 +531,7 @@ class ProjectRecords implements RecordDeclaration {
                 + " FROM project_sheet s JOIN project p ON p.id = s.project WHERE " + which);
     }
 
-    /** Both kinds of entry have words of their own for the same. */
+    /** The two kinds of audit entry use different field names for the same values. */
     private Rows spendings(String which, String told) {
         return of(
                 "SELECT s.project, s.contribution, s.payee, s.concept, s.evidence AS \"documents:json\", p.initiative,"

@@ -5,7 +5,7 @@ import java.time.LocalDate;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a spending tells. */
+/** The form data of a project expense. */
 public record RecordSpendingForm(
         BigDecimal amount,
         LocalDate spentOn,
@@ -18,7 +18,7 @@ public record RecordSpendingForm(
         @Nullable List<String> evidence,
         @Nullable String grounds) {
 
-    /** What money of a project is spent for; support to a firm is asked so that it can be refused with its reason. */
+    /** The purpose of a project expense. Support to a firm is offered only so that it can be rejected with an explanation. */
     public enum Destination {
         GOODS_AND_SERVICES,
         STUDIES,

@@ -6,7 +6,7 @@ import org.hito.platform.Permission;
 import org.hito.project.register.Project;
 import org.springframework.stereotype.Component;
 
-/** The money of a project that gates have released and that is not spent: whoever spends takes it from here, with the project locked. */
+/** Calculates and checks a project's released but unspent money. Every expense is checked here while the project is locked. */
 @Component
 class ReleasedMoney {
 
@@ -20,7 +20,7 @@ class ReleasedMoney {
         return project.budget().released().subtract(spendings.total(project.id()));
     }
 
-    /** Leave to spend of it at all. */
+    /** Whether any of the money may be spent. */
     Permission permission(Project project) {
         if (project.frozen()) {
             return Permission.granted().unless(true, () -> FundsFrozen.of(project));

@@ -1,4 +1,4 @@
-/** Money of projects: released by gates, covered by contributions, spent with a receipt, never paid to firms. */
+/** Project money: released by gates, covered by contributions, spent with a receipt, and never paid to firms. */
 @NamedInterface("money")
 @NullMarked
 package org.hito.project.money;

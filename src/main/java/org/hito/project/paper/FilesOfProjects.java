@@ -15,7 +15,10 @@ import org.hito.project.register.Projects;
 import org.hito.project.register.WorkingGroups;
 import org.springframework.stereotype.Component;
 
-/** Members of a working group read the files of their projects, and members of a body those that were put before it with a project. */
+/**
+ * Lets members of a working group read the files of their projects, and members of a body read the files submitted to it
+ * with a project.
+ */
 @Component
 class FilesOfProjects implements ReadGrant {
 
@@ -61,7 +64,10 @@ class FilesOfProjects implements ReadGrant {
 
     private record SheetsBefore(UUID initiative, Set<UUID> bodies) {}
 
-    /** A recused member gets as far as the rule that keeps files of the initiative from them. */
+    /**
+     * Whether the file was submitted to one of these bodies. Recused members pass here and are stopped by the rule that
+     * hides the initiative's files from them.
+     */
     private boolean before(Set<UUID> bodies, DocumentView document) {
         return ReadOnce.read(
                         new SheetsBefore(document.initiative(), bodies),

@@ -15,7 +15,7 @@ import org.hito.project.register.Project;
 import org.hito.project.register.Projects;
 import org.springframework.stereotype.Component;
 
-/** What comes to a gate, in words, for whoever decides there. */
+/** Writes the text that a gate's decider reads: the assessment, scope flags, advisers' opinions and baselines. */
 @Component
 public class GateFindings {
 
@@ -79,7 +79,7 @@ public class GateFindings {
         return String.join("\n", lines);
     }
 
-    /** What each adviser said, and who said nothing. */
+    /** Lists each adviser's opinion, and the advisers who did not answer. */
     private List<String> advice(OpinionRequest heard) {
         List<String> lines = new ArrayList<>();
         lines.add(words.text(

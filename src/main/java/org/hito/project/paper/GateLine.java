@@ -7,10 +7,13 @@ import org.hito.project.register.GateOutcome;
 import org.hito.project.register.ProjectStatus;
 import org.jspecify.annotations.Nullable;
 
-/** The way of a project with its five gates: which it has passed, before which it stands, and what was decided there last. */
+/**
+ * A project's progress through its five gates, for display: the gates passed, the current gate, and the latest decision at
+ * each.
+ */
 public record GateLine(List<Leg> legs) {
 
-    /** Where a gate lies on the way. */
+    /** A gate's position relative to the project's current gate. */
     public enum Place {
         PASSED,
         HERE,
@@ -18,13 +21,13 @@ public record GateLine(List<Leg> legs) {
     }
 
     /**
-     * @param status of the project at the gate where it stands, or what let it pass the others
-     * @param last decision at this gate, or null
-     * @param times how often it was decided here
+     * @param status the project's status at its current gate, or the outcome with which it passed an earlier gate
+     * @param last the latest decision at this gate, or null
+     * @param times the number of decisions at this gate
      */
     public record Leg(Gate gate, Place place, String status, ProjectView.@Nullable Decision last, int times) {}
 
-    /** Nobody waits for the gates ahead any more. */
+    /** Whether the project was cancelled, so that it will not reach the remaining gates. */
     public boolean stopped() {
         return legs.stream().anyMatch(it -> it.status().equals(ProjectStatus.KILLED.name()));
     }

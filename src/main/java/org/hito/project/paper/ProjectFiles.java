@@ -22,11 +22,11 @@ import org.hito.workflow.task.FormTextSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** The evidence files of a project: of what was submitted for it, of what it spent and of what it was given. */
+/** Finds a project's evidence files in its submitted forms, expenses and contributions. */
 @Component
 class ProjectFiles {
 
-    /** @param use what it was first shown for, in words */
+    /** @param use a description of what the file was first attached to */
     record Used(DocumentView document, String use) {}
 
     private final FormEntries entries;
@@ -54,7 +54,7 @@ class ProjectFiles {
         this.words = words;
     }
 
-    /** Also of those that somebody has taken away. */
+    /** Returns the ids of the files, including withdrawn ones. */
     Set<String> ids(Project project) {
         return uses(project).keySet();
     }
@@ -81,12 +81,12 @@ class ProjectFiles {
         return words.text("project.document.given", given.contributor());
     }
 
-    /** In the order in which they were first shown. */
+    /** Returns the files in the order in which they were first attached. */
     List<Used> of(Project project) {
         return stored(project, uses(project));
     }
 
-    /** Without the invoices and receipts of single movements, which councils and advisers do not read. */
+    /** Leaves out the invoices and receipts of single ledger entries, which councils and advisers may not read. */
     List<Used> withoutMovements(Project project) {
         return stored(project, ofFormsAndPledges(project));
     }
@@ -105,7 +105,7 @@ class ProjectFiles {
         return of(project).stream().anyMatch(it -> it.document().id().equals(document));
     }
 
-    /** What stands in file fields of the form as it was filled in; an id elsewhere is no file. */
+    /** Collects the files from the file fields of a submitted form. An id in any other field is not a file. */
     private void submitted(FormEntry entry, Map<String, String> uses) {
         Locale locale = LocaleContextHolder.getLocale();
         DeployedForms.DeployedForm form = forms.in(entry.deployment(), entry.form());

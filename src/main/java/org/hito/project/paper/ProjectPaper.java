@@ -4,13 +4,13 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something to be read about a project.
+ * An entry in the list of a project's documents.
  *
- * @param use what it is for, in words
- * @param by display name of who put it there, or null where nobody did by hand
- * @param size in bytes, or null for what is made when it is read
- * @param sha256 hex, or null for what is made when it is read
- * @param href where it is read: below {@code /api} for programs
+ * @param use a description of its purpose
+ * @param by the display name of the uploader, or null for a generated document
+ * @param size in bytes, or null for a document generated on request
+ * @param sha256 hex, or null for a document generated on request
+ * @param href its URL; under {@code /api} for API clients
  */
 public record ProjectPaper(
         Kind kind,
@@ -23,7 +23,7 @@ public record ProjectPaper(
         @Nullable String sha256,
         String href) {
 
-    /** An evidence file, a sheet as a body got it, or the closing report. */
+    /** An evidence file, a project sheet submitted to a body, or the closing report. */
     public enum Kind {
         FILE,
         SHEET,

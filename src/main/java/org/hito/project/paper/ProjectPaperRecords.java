@@ -19,7 +19,7 @@ import org.hito.project.register.ProjectSheets;
 import org.hito.project.register.Projects;
 import org.springframework.stereotype.Component;
 
-/** Declares the sheets of a project, and the pages that list its files. */
+/** Declares the record type for project sheets, and the pages that list a project's files. */
 @Component
 class ProjectPaperRecords implements RecordDeclaration {
 
@@ -75,7 +75,7 @@ class ProjectPaperRecords implements RecordDeclaration {
                 .flatMap(id -> projects.all(List.of(id)).stream().findFirst());
     }
 
-    /** By the question that it was frozen for. */
+    /** Identifies the sheet by the matter or consultation that it was frozen for. */
     private Optional<Summary> sheet(Project project, int number) {
         return sheets.of(project.id()).stream()
                 .filter(it -> it.number() == number)

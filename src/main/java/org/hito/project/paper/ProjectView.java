@@ -29,22 +29,22 @@ import org.hito.workflow.task.DoneStep;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A project as its readers see it, in words of their language.
+ * A project as pages and the REST API show it, with text in the user's language.
  *
- * @param initiative its id
- * @param director display name of the director of its initiative
- * @param directorUsername the same as it signs in
- * @param objective what it is to reach, once it is formulated
- * @param findings of the screening
- * @param lessons once its results are reported
- * @param unmet what must be there and is not, at the gate where it stands or stood last
+ * @param initiative the initiative's id
+ * @param director the display name of the initiative's director
+ * @param directorUsername the director's username
+ * @param objective the project's objective, once it is formulated
+ * @param findings the findings of the screening
+ * @param lessons present once the results are reported
+ * @param unmet the unmet mandatory criteria at the current or last gate
  * @param score 0 to 100, or null before the first gate was reached
- * @param frozen no money leaves, although it was released
- * @param frozenBy HELD, KILLED, CLOSED or STOPPED (a condition of its approval lapsed); null while money moves
- * @param stops conditions of its approval that lapsed and stop its money
- * @param contributions those that stand now
- * @param decider who decides at its gates now; null once it has ended, and on a sheet
- * @param may what the reader may do now: {@code decide-gate}; null on a sheet
+ * @param frozen whether spending is blocked, even of released money
+ * @param frozenBy HELD, KILLED, CLOSED or STOPPED (a condition of its approval lapsed); null if it is not frozen
+ * @param stops the lapsed conditions of its approval that freeze its money
+ * @param contributions the current contributions
+ * @param decider who now decides at its gates; null once it has ended, and on a sheet
+ * @param may the commands that the user may run now, such as {@code decide-gate}; null on a sheet
  * @param again whether a gate has sent it back to this stage
  * @param earlierGates present only if it passed gates before it was imported
  * @param steps present only if the chamber has added steps to the project
@@ -94,7 +94,7 @@ public record ProjectView(
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable EarlierGates earlierGates,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<DoneStep> steps) {
 
-    /** Names of those who decide at its gates; on a sheet and once it has ended, of the director. */
+    /** Returns the names of the gate deciders. On a sheet, and once the project has ended, returns the director's name. */
     public List<String> deciders() {
         return decider == null ? List.of(director) : decider.people();
     }
@@ -102,10 +102,10 @@ public record ProjectView(
     /** @param members display names */
     public record Group(UUID id, String theme, List<String> members) {}
 
-    /** @param points of the weight that the rating is worth */
+    /** @param points the part of the weight that the rating earns */
     public record Criterion(String criterion, String rating, int weight, int points) {}
 
-    /** What is promised to it now, and how far it came. */
+    /** A current contribution to the project, with the amounts received and spent. */
     public record Given(
             UUID id,
             String contributor,
@@ -136,17 +136,17 @@ public record ProjectView(
     public record Flag(String rule, String flag, @Nullable String answer) {}
 
     /**
-     * @param people display names, any of whom may decide
-     * @param ownWork whether one of them proposed or formulated it
-     * @param made what they did for it before
+     * @param people the display names of the people who may decide
+     * @param ownWork whether one of them proposed or formulated the project
+     * @param made their earlier work on the project
      */
     public record Decider(GateRule rule, List<String> people, boolean ownWork, List<Making> made) {}
 
     /**
-     * @param by display name of whoever decided, or null where a council did
-     * @param rule by which that person decided; null in older decisions
-     * @param ownWork whether that person had proposed or formulated the project; null where it was not
-     * @param made what that person had done for it before; null on older sheets
+     * @param by the decider's display name, or null if a council decided
+     * @param rule the rule that made that person the decider; null in older decisions
+     * @param ownWork whether that person had proposed or formulated the project; null if not
+     * @param made that person's earlier work on the project; null on older sheets
      */
     public record Decision(
             Gate gate,

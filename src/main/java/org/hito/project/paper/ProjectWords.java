@@ -12,7 +12,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** What gates look at, in the reader's language. */
+/** Provides the localised text for gate criteria, scope flags and gate decisions. */
 @Component
 public class ProjectWords {
 
@@ -42,24 +42,24 @@ public class ProjectWords {
                 .toList();
     }
 
-    /** What was given as reasons; where a council decided, that it did comes first. */
+    /** Returns the reason for a decision. A council's decision starts with a line that says the council decided. */
     public String grounds(GateDecision decision) {
         return decision.item() == null
                 ? decision.grounds()
                 : (text("project.council." + decision.outcome()) + "\n" + decision.grounds()).strip();
     }
 
-    /** Of a project that is put before a body at a gate. */
+    /** Returns the title under which a project is submitted to a body at a gate. */
     String title(Gate gate, String name, Locale language) {
         return messages.getMessage("project.item.title", new Object[] {gate.name(), name}, language);
     }
 
-    /** The sheet of a project, as one of the papers of a body. */
+    /** Returns the name of a project sheet in a body's list of documents. */
     String paper(String reference, Object number, Locale language) {
         return messages.getMessage("project.item.paper", new Object[] {reference, number}, language);
     }
 
-    /** A region may weigh what we have no words for: then its key stands. */
+    /** Falls back to the key, because a region may add criteria that have no translation. */
     String text(String key, Object... args) {
         return Objects.requireNonNullElse(messages.getMessage(key, args, key, LocaleContextHolder.getLocale()), key);
     }

@@ -9,8 +9,8 @@ import org.hito.results.start.StartingPoints;
 import org.springframework.stereotype.Component;
 
 /**
- * A project is carried out with the baseline of each result that it promises. Its proposal names a value for each, which holds where
- * the initiative measures nothing better.
+ * Freezes the baseline of each result that a project promises. The value in the proposal is used unless the initiative has a
+ * better measurement.
  */
 @Component
 public class PromisedBaselines {
@@ -25,7 +25,7 @@ public class PromisedBaselines {
         this.calendar = calendar;
     }
 
-    /** What is frozen if the project goes on. */
+    /** Returns the baselines that will be frozen if the project passes the gate. */
     List<StartingPoint> of(Project project) {
         return named(project).stream()
                 .flatMap(it -> points.of(project.initiative(), it).stream())

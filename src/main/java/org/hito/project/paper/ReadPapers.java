@@ -19,7 +19,7 @@ import org.hito.project.register.ProjectStatus;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Tells what there is to read about a project: all of it to whoever sees its work, to others what was put before their body. */
+/** Lists a project's documents. Users who may see its work get all of them; others get those submitted to their body. */
 @Component
 public class ReadPapers {
 

@@ -96,7 +96,7 @@ public class ReadProject {
         return view(access.visible(id));
     }
 
-    /** The same of a project that was found visible. */
+    /** Builds the view of a project whose visibility has already been checked. */
     public ProjectView view(Project project) {
         List<String> may = whoDecides.may(project);
         boolean contributors = access.seesExpenses(project) || may.contains("decide-gate");
@@ -109,7 +109,7 @@ public class ReadProject {
         return CouncilView.of(live, json.readValue(latest, ProjectView.class), sheets);
     }
 
-    /** What of it is put before a body: the same for every reader. */
+    /** Builds the view for a project sheet, which is the same for every reader. */
     ProjectView sheet(Project project) {
         return view(project, null, null, true);
     }
@@ -228,14 +228,14 @@ public class ReadProject {
                 it.at());
     }
 
-    /** Whoever decided, and for whom if that person stood in for the director. */
+    /** Returns the decider's name, with the director's name if the decider was the acting director. */
     private String who(UUID by, Instant at, Project project, Map<UUID, PersonView> known, List<Direction> standIns) {
         return Directions.actedFor(standIns, project.initiative(), by, at)
                 .map(director -> words.text("initiative.acted-for", name(known, by), name(known, director)))
                 .orElse(name(known, by));
     }
 
-    /** What was entered last in a field of a form of the project, or null. */
+    /** Returns the latest value submitted in a field of one of the project's forms, or null. */
     private static @Nullable String told(List<FormEntry> submitted, String form, String field) {
         return submitted.stream()
                 .filter(it -> it.form().equals(form))

@@ -10,7 +10,7 @@ import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAccess;
 import org.springframework.stereotype.Component;
 
-/** Shows a sheet as it was put before its body. */
+/** Reads a project sheet as it was submitted to a council or to advisers. */
 @Component
 public class ReadSheet {
 

@@ -5,7 +5,7 @@ import org.hito.council.item.ReadablePapers;
 import org.hito.project.register.ProjectSheets;
 import org.springframework.stereotype.Component;
 
-/** Sheets that were put before bodies, as their page shows them. */
+/** Provides a submitted project sheet in readable form, as its page shows it. */
 @Component
 class ReadableSheets implements ReadablePapers {
 

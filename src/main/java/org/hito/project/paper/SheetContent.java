@@ -9,7 +9,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What stands on a sheet: the project as it is read, and its evidence files with their hashes. */
+/** Builds and parses the JSON content of a project sheet: the project's view and its evidence files with their hashes. */
 @Component
 public class SheetContent {
 
@@ -50,7 +50,7 @@ public class SheetContent {
         return json.readValue(text, ProjectView.class);
     }
 
-    /** Files that were put before the body with the sheet. */
+    /** Returns the files that were submitted with the sheet. */
     List<SheetFile> files(ProjectSheet sheet) {
         return files(sheet.content());
     }

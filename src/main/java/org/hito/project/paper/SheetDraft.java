@@ -9,7 +9,7 @@ import org.hito.project.register.ProjectSheet;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** A sheet about to be put before a body: its content, its hash and where it will be read. */
+/** A project sheet that is about to be submitted to a body: its content, hash and future URL. */
 public record SheetDraft(Project project, int number, String content, String sha256) {
 
     public static SheetDraft of(Project project, int number, JsonNode content) {

@@ -3,9 +3,9 @@ package org.hito.project.paper;
 import java.util.UUID;
 
 /**
- * An evidence file that was put before a body with a sheet.
+ * An evidence file that was submitted to a body with a project sheet.
  *
- * @param use what it was shown for, in the language of whoever asked
+ * @param use what it was attached to, in the submitter's language
  * @param size in bytes
  * @param sha256 hex
  */

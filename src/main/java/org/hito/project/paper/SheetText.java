@@ -15,7 +15,10 @@ import org.hito.project.register.Project;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** What a body reads first about a project: about ten lines, frozen in the language of whoever asks. */
+/**
+ * Writes the title and summary (about ten lines) with which a project is submitted to a body. The text is frozen in the
+ * submitter's language.
+ */
 @Component
 public class SheetText implements ComposedTitles {
 

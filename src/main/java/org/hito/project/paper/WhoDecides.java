@@ -15,7 +15,7 @@ import org.hito.project.register.ProjectModels;
 import org.hito.workflow.task.InboxTasks;
 import org.springframework.stereotype.Component;
 
-/** Tells who decides at the gates of a project, and whether that is the reader's to do now. */
+/** Describes who decides at a project's gates, and which commands the current user may run now. */
 @Component
 class WhoDecides {
 

@@ -1,4 +1,4 @@
-/** A project in words: its page, the sheet that is frozen for whoever decides, and its papers. */
+/** Read models of a project: its page, the frozen project sheet for deciders, and its documents. */
 @NamedInterface("paper")
 @NullMarked
 package org.hito.project.paper;

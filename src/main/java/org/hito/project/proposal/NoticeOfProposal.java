@@ -11,7 +11,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Tells whoever proposed a project who decides on it now. */
+/** Builds the flash message that confirms a project proposal and names who decides on it. */
 @Component
 public class NoticeOfProposal {
 

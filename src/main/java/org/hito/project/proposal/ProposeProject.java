@@ -19,7 +19,7 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Begins the life of a project. When it is done, it stands before its first gate. */
+/** Creates a project and starts its process, which takes it to the first gate. */
 @Component
 public class ProposeProject {
 
@@ -45,7 +45,7 @@ public class ProposeProject {
         this.currentActor = currentActor;
     }
 
-    /** @param data the form as it was sent, for the record */
+    /** @param data the submitted form data, which is stored as a record */
     @Transactional(propagation = Propagation.MANDATORY)
     Project execute(Proposal proposal, Map<String, String> told, DeployedForm form, ObjectNode data) {
         UUID group = proposal.workingGroup();

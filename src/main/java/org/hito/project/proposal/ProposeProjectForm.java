@@ -12,7 +12,7 @@ import org.hito.project.register.ProjectKind;
 import org.hito.project.register.Proposal;
 import org.jspecify.annotations.Nullable;
 
-/** What proposing a project asks for. */
+/** The form data for proposing a project. */
 public record ProposeProjectForm(
         String name,
         String summary,
@@ -29,7 +29,7 @@ public record ProposeProjectForm(
         String firmsInterest,
         @Nullable String group) {
 
-    /** A project may be nobody's in particular. */
+    /** The option for a project without a working group. */
     static final String NO_GROUP = "NONE";
 
     /** A promised result. */

@@ -118,7 +118,7 @@ public class ProposeProjectStart
                 : new FormPrefill(json.createObjectNode().put("group", first(groups)), Map.of("groups", groups));
     }
 
-    /** The last of the reader's groups may have been closed a moment ago. */
+    /** The user's last open group may have just been closed. */
     private static String first(List<FormOption> groups) {
         return groups.stream()
                 .findFirst()

@@ -1,4 +1,4 @@
-/** How a project begins: the idea, its kind, whom it is for, and what it is to bring. */
+/** Proposing a project: its idea, kind, target firms and expected results. */
 @NamedInterface("proposal")
 @NullMarked
 package org.hito.project.proposal;

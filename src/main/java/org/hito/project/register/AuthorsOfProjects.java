@@ -8,7 +8,7 @@ import org.hito.workflow.task.FormEntries;
 import org.hito.workflow.task.FormEntry;
 import org.springframework.stereotype.Component;
 
-/** Whoever proposed a project, carries it in its group or submitted work for it. */
+/** Finds a project's authors: its proposer, the members of its working group, and the people who submitted work for it. */
 @Component
 class AuthorsOfProjects implements AuthorsOfProject {
 

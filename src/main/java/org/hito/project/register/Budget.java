@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.project.register.BudgetPart.Purpose;
 
-/** The parts of the money of a project in their order. What was released stays as it is. */
+/** A project's budget, as an ordered list of parts. Released parts never change. */
 public record Budget(List<BudgetPart> parts) {
 
     public Budget {
@@ -35,13 +35,13 @@ public record Budget(List<BudgetPart> parts) {
                 .min(Comparator.naturalOrder());
     }
 
-    /** What is still to come for the execution; for other purposes, which are paid once, what they cost. */
+    /** For execution, returns the amount not yet released. For other purposes, which are paid once, returns their cost. */
     public BigDecimal of(Purpose purpose) {
         return sum(parts.stream()
                 .filter(it -> it.purpose() == purpose && !(purpose == Purpose.EXECUTION && it.released())));
     }
 
-    /** The parts that an idea is estimated at. */
+    /** Creates the budget parts from the estimates in a project idea. */
     public static List<BudgetPart> estimated(
             BigDecimal screening, BigDecimal formulation, BigDecimal execution, BigDecimal closing) {
         return List.of(
@@ -51,7 +51,7 @@ public record Budget(List<BudgetPart> parts) {
                 BudgetPart.planned(Purpose.CLOSING, null, closing));
     }
 
-    /** The first part for that purpose that waits, or nothing where all are released. */
+    /** Returns the first unreleased part for the purpose, or empty if all are released. */
     public Optional<BudgetPart> next(Purpose purpose) {
         return parts.stream()
                 .filter(it -> it.purpose() == purpose && !it.released())
@@ -64,7 +64,7 @@ public record Budget(List<BudgetPart> parts) {
         return new Budget(after);
     }
 
-    /** Other parts in the place of those that wait for the same purposes. */
+    /** Replaces the unreleased parts that have the same purposes as the given parts. */
     Budget planned(List<BudgetPart> planned) {
         Set<Purpose> purposes = planned.stream().map(BudgetPart::purpose).collect(Collectors.toSet());
         return new Budget(Stream.concat(
@@ -74,7 +74,7 @@ public record Budget(List<BudgetPart> parts) {
                 .toList());
     }
 
-    /** Other work than the execution is paid once, however often it is done again; an execution may be paid to its end. */
+    /** Stages other than execution are paid once, even if repeated. Execution may already be paid in full. */
     private boolean paidAlready(BudgetPart planned) {
         boolean paid = parts.stream().anyMatch(it -> it.purpose() == planned.purpose() && it.released());
         return paid

@@ -6,15 +6,15 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.data.relational.core.mapping.Table;
 
 /**
- * A part of the money of a project, released by one gate decision.
+ * A part of a project's budget, released by one gate decision.
  *
- * @param label what it pays, where there are several of the same purpose
- * @param releasedAt null while no gate has released it
+ * @param label what it pays for, if several parts have the same purpose
+ * @param releasedAt null until a gate releases it
  */
 @Table("project_part")
 public record BudgetPart(Purpose purpose, @Nullable String label, BigDecimal amount, @Nullable Instant releasedAt) {
 
-    /** Which stage a part pays. */
+    /** The stage that a part pays for. */
     public enum Purpose {
         SCREENING,
         FORMULATION,

@@ -7,10 +7,10 @@ import org.hito.project.register.BudgetPart.Purpose;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far a project has come.
+ * A project's current gate and status.
  *
- * @param gate before which it stands, or stood last
- * @param recycled it is back in this stage because a gate sent it
+ * @param gate the gate that it is approaching, or its last gate if it has ended
+ * @param recycled whether a gate sent it back to this stage
  */
 record Course(
         Gate gate, ProjectStatus status, boolean recycled, @Nullable LocalDate heldUntil, @Nullable Instant endedAt) {
@@ -30,7 +30,7 @@ record Course(
         }
     }
 
-    /** What the money is for that passing the gate releases. */
+    /** Returns the purpose of the money that passing the gate releases. */
     Purpose pays(boolean cycle) {
         return switch (gate) {
             case G0 -> Purpose.SCREENING;
@@ -61,7 +61,7 @@ record Course(
         return new Course(gate, ProjectStatus.ACTIVE, recycled, null, endedAt);
     }
 
-    /** Waits while its council has put it off, without a day of its own. */
+    /** Puts the project on hold, without an end date, while its council has adjourned the vote; or ends that hold. */
     Course adjourned(boolean held) {
         ProjectStatus next = held ? ProjectStatus.HELD : ProjectStatus.ACTIVE;
         return running() ? new Course(gate, next, recycled, heldUntil, endedAt) : this;

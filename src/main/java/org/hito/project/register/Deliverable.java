@@ -5,10 +5,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.data.relational.core.mapping.Table;
 
 /**
- * What a project hands over.
+ * Something that a project must produce by a date.
  *
  * @param progress per cent
- * @param deviation what goes otherwise than planned and what is done about it
+ * @param deviation any deviation from the plan, and the corrective action
  */
 @Table("project_deliverable")
 public record Deliverable(
@@ -20,7 +20,6 @@ public record Deliverable(
         int progress,
         @Nullable String deviation) {
 
-    /** How a deliverable stands. */
     public enum Status {
         DONE,
         IN_PROGRESS,
@@ -46,6 +45,6 @@ public record Deliverable(
                 told.deviation());
     }
 
-    /** What is told about a deliverable at the end of a cycle. */
+    /** The progress reported for a deliverable at the end of a cycle. */
     public record Progress(Status status, int progress, @Nullable String deviation) {}
 }

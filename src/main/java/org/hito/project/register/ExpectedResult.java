@@ -26,6 +26,6 @@ public record ExpectedResult(
         return new ExpectedResult(result, indicator, baseline, target, told.value(), told.comment());
     }
 
-    /** What a result has come to. */
+    /** The measured value of a result. */
     public record Measured(BigDecimal value, @Nullable String comment) {}
 }

@@ -2,7 +2,7 @@ package org.hito.project.register;
 
 import java.util.List;
 
-/** What a project settles before its money is decided. */
+/** The detailed plan that a project submits before its funding is decided. */
 public record Formulation(
         List<Deliverable> deliverables,
         List<BudgetPart> parts,

@@ -1,6 +1,6 @@
 package org.hito.project.register;
 
-/** A gate that ends a stage: the last two both end the execution, the first of them once for every cycle. */
+/** The decision point that ends a project stage. G3 ends each execution cycle, and G4 ends the whole execution. */
 public enum Gate {
     G0(ProjectStage.IDEA),
     G1(ProjectStage.SCREENING),

@@ -8,7 +8,7 @@ import org.hito.workflow.task.AwaitedAct;
 import org.hito.workflow.task.AwaitedActs;
 import org.springframework.stereotype.Component;
 
-/** Tells administrators, on their start page, that whoever the community named for its gates cannot decide. */
+/** Warns administrators on their start page that the configured gate decider cannot decide. */
 @Component
 class GateDeciderAwaited implements AwaitedActs {
 

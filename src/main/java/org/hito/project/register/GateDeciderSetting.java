@@ -8,7 +8,7 @@ import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
 import org.springframework.stereotype.Component;
 
-/** Whom a community names for gates at which the director does not decide. */
+/** The community setting that names who decides a gate when the director may not. */
 @Component
 @Order(20)
 class GateDeciderSetting implements CommunitySetting {

@@ -24,15 +24,15 @@ import org.hito.workflow.task.Notices;
 import org.springframework.stereotype.Component;
 
 /**
- * Who decides at the gates of a project: task, page, interface and refusal ask here. Where gates are by two, whoever proposed
- * or formulated it does not.
+ * Determines who decides at a project's gates, for tasks, pages, the REST API and permission checks alike. Under separation
+ * of duties, a person who proposed or formulated the project does not decide.
  */
 @Component
 public class GateDeciders {
 
     /**
-     * @param people any of whom may decide
-     * @param keys the same as tasks name whom they are for
+     * @param people the people who may decide
+     * @param keys the same people as task audience keys
      */
     public record Decider(GateRule rule, Set<UUID> people, List<String> keys) {
 
@@ -58,7 +58,7 @@ public class GateDeciders {
         return of(project, bodies::seats);
     }
 
-    /** @param seats of a body as they are, or as they would be */
+    /** @param seats returns a body's current or proposed seats */
     public Decider of(Project project, Function<UUID, List<Seat>> seats) {
         Initiative initiative = initiatives.get(project.initiative());
         if (!byTwo.on()) {

@@ -1,6 +1,6 @@
 package org.hito.project.register;
 
-/** What is decided at a gate. */
+/** The possible outcomes of a gate decision. */
 public enum GateOutcome {
     GO,
     HOLD,

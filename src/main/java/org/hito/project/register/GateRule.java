@@ -1,15 +1,15 @@
 package org.hito.project.register;
 
-/** By which rule somebody decides at the gates of a project. */
+/** The rule that determines who decides at a project's gates. */
 public enum GateRule {
-    /** The director of its initiative, as everywhere where gates are not by two. */
+    /** The initiative's director. This always applies without separation of duties. */
     DIRECTOR,
-    /** The director proposed or formulated it: the person that the community named for it. */
+    /** The person named by the community, because the director proposed or formulated the project. */
     NAMED,
-    /** The same: the chair of the council that decides for its initiative. */
+    /** The chair of the initiative's deciding council, for the same reason. */
     CHAIR,
-    /** The same of the chair, or there is none: any other member of that council. */
+    /** Any other member of that council, because the chair is also an author or there is no chair. */
     MEMBER,
-    /** All of them had a part in it, or there is no council: the director after all, since nothing waits for nobody. */
+    /** The director after all, because all others are authors or there is no council. A gate always needs a decider. */
     NOBODY_ELSE
 }

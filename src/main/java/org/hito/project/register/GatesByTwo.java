@@ -6,11 +6,14 @@ import org.hito.identity.PersonView;
 import org.hito.identity.community.CommunitySettings;
 import org.springframework.stereotype.Component;
 
-/** Whether a community wants two people between an idea and its money, and whom it names as the second one. */
+/**
+ * Reads the community's settings for separation of duties: whether a project's author is barred from deciding its gates, and
+ * who decides instead.
+ */
 @Component
 public class GatesByTwo {
 
-    /** Why the person who is named decides nothing. */
+    /** Why the named person cannot decide. */
     public enum Trouble {
         UNKNOWN("nobody has this username"),
         DISABLED("this account is closed"),
@@ -23,7 +26,7 @@ public class GatesByTwo {
             this.words = words;
         }
 
-        /** For the log. */
+        /** The explanation for the application log. */
         public String words() {
             return words;
         }
@@ -45,7 +48,7 @@ public class GatesByTwo {
         return settings.value(byTwo).equals(GatesByTwoSetting.ON);
     }
 
-    /** A username, as the setting has it; empty where nobody is named. */
+    /** Returns the configured username, or an empty string if there is none. */
     public String name() {
         String named = settings.value(decider);
         return named.equals(GateDeciderSetting.NOBODY) ? "" : named;
@@ -56,7 +59,7 @@ public class GatesByTwo {
         return on() && trouble().isEmpty() ? people.findByUsername(name()) : Optional.empty();
     }
 
-    /** What is wrong with the name: then the chair decides, as if nobody were named. */
+    /** Returns the problem with the configured username, if any. The chair then decides, as if no one were named. */
     public Optional<Trouble> trouble() {
         String name = name();
         if (name.isEmpty()) {

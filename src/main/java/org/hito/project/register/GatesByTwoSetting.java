@@ -6,7 +6,7 @@ import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
 import org.springframework.stereotype.Component;
 
-/** Whether a community wants two people between an idea and its money. */
+/** The community setting that bars a project's author from deciding its gates. */
 @Component
 @Order(10)
 class GatesByTwoSetting implements CommunitySetting {

@@ -1,10 +1,10 @@
 package org.hito.project.register;
 
 /**
- * What a project is about.
+ * The basic description of a project.
  *
- * @param targetPublic firms that it reaches (Q33)
- * @param bottleneck of firms that it answers (Q35)
+ * @param targetPublic the firms that it reaches (Q33)
+ * @param bottleneck the firms' need that it addresses (Q35)
  */
 public record Idea(
         String name,

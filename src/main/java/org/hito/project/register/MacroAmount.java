@@ -7,7 +7,7 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
-/** From which total on, in Colombian pesos, the promoter council decides about a project. */
+/** The community setting for the budget, in Colombian pesos, at or above which the promoter council decides on a project. */
 @Component
 @Order(60)
 class MacroAmount extends NumberSetting {

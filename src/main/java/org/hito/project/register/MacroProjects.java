@@ -3,7 +3,10 @@ package org.hito.project.register;
 import java.math.BigDecimal;
 import org.springframework.stereotype.Component;
 
-/** Projects so large that the promoter council decides about their money; the amount is ours until the community sets its own. */
+/**
+ * Identifies macro projects: those so large that the promoter council decides on their funding. The default threshold is
+ * Hito's own choice, and the community can change it.
+ */
 @Component
 public class MacroProjects {
 
@@ -17,7 +20,7 @@ public class MacroProjects {
         return total.compareTo(amount()) >= 0;
     }
 
-    /** From which total on, in Colombian pesos. */
+    /** The threshold in Colombian pesos, inclusive. */
     public BigDecimal amount() {
         return BigDecimal.valueOf(amount.number());
     }

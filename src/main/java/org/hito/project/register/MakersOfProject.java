@@ -8,7 +8,7 @@ import java.util.UUID;
 import org.hito.workflow.task.FormEntries;
 import org.springframework.stereotype.Component;
 
-/** Whose work a project is: whoever proposed it, changed the idea or formulated it, corrections included. */
+/** Finds who proposed a project, revised its idea or formulated it, including corrections. */
 @Component
 public class MakersOfProject {
 
@@ -18,7 +18,7 @@ public class MakersOfProject {
         this.entries = entries;
     }
 
-    /** What each of them did for it, and when first. */
+    /** Returns what each person did on the project, and when they first did it. */
     public Map<UUID, Map<Making, Instant>> of(Project project) {
         Map<UUID, Map<Making, Instant>> makers = new HashMap<>();
         add(makers, Making.PROPOSED, Map.of(project.proposer(), project.proposedAt()));

@@ -1,6 +1,6 @@
 package org.hito.project.register;
 
-/** What makes a project somebody's own work. */
+/** The kinds of work that make a person an author of a project. */
 public enum Making {
     PROPOSED(""),
     REVISED("revise-idea"),
@@ -12,7 +12,7 @@ public enum Making {
         this.form = form;
     }
 
-    /** The form by which it is done; empty where a project begins. */
+    /** The name of the form for this work; empty for the initial proposal. */
     String form() {
         return form;
     }

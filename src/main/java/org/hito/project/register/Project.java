@@ -163,7 +163,7 @@ public class Project {
         course = course.closed(at);
     }
 
-    /** The idea as it stands after it was sent back. */
+    /** Replaces the idea after a gate sent it back. */
     public void revise(Idea revised, List<ExpectedResult> promised, List<BudgetPart> planned) {
         course.mustBeBefore(Gate.G0);
         idea = revised;
@@ -179,7 +179,7 @@ public class Project {
         parts = budget().planned(settled.parts()).parts();
     }
 
-    /** @param told about the reported deliverables, in their order */
+    /** @param told the progress of each reported deliverable, in order */
     public void progress(List<Progress> told) {
         course.mustBeBefore(Gate.G3);
         boolean all = deliverables.stream().noneMatch(Deliverable::open);
@@ -190,13 +190,13 @@ public class Project {
         deliverables = List.copyOf(after);
     }
 
-    /** The deliverables that a report of progress asks about: the open ones, or all where none is. */
+    /** Returns the deliverables that a progress report covers: the open ones, or all if none is open. */
     public List<Deliverable> reported() {
         List<Deliverable> open = deliverables.stream().filter(Deliverable::open).toList();
         return open.isEmpty() ? deliverables : open;
     }
 
-    /** @param told about the promised results, in their order */
+    /** @param told the measured value of each promised result, in order */
     public void measure(List<Measured> told) {
         course.mustBeBefore(Gate.G4);
         List<ExpectedResult> after = new ArrayList<>(results);
@@ -206,7 +206,7 @@ public class Project {
         results = List.copyOf(after);
     }
 
-    /** @param mustMet whether everything is there now that must be; without it a project does not go on */
+    /** @param mustMet whether all mandatory criteria are met; otherwise the project cannot pass */
     public Turn decide(GateOutcome outcome, @Nullable LocalDate until, boolean mustMet, Instant at) {
         course.mustBe(ProjectStatus.ACTIVE);
         if (outcome == GateOutcome.GO) {
@@ -237,7 +237,7 @@ public class Project {
         return new Turn(cycle ? Turn.CYCLE : GateOutcome.GO.name(), released);
     }
 
-    /** What a decision to go on would release now. */
+    /** Returns the amount that passing the gate would release now. */
     public BigDecimal nextRelease() {
         return gate() == Gate.G4
                 ? BigDecimal.ZERO
@@ -281,7 +281,7 @@ public class Project {
         course = course.resumed();
     }
 
-    /** Waits while its council has put it off, without a day of its own. */
+    /** Puts the project on hold, without an end date, while its council has adjourned the vote; or ends that hold. */
     public void adjourned(boolean held) {
         course = course.adjourned(held);
     }
@@ -291,21 +291,21 @@ public class Project {
     }
 
     /**
-     * A condition of its approval lapsed: nothing more is spent, and no gate releases what the council approved, until the
-     * condition is made good or the council says again that the project goes on.
+     * Freezes the money because a condition of the approval lapsed. Nothing is spent or released until the condition is met
+     * or waived, or the council approves the project again.
      */
     public void stop(Stop lapsed) {
         stops = Stream.concat(stops.stream(), Stream.of(lapsed)).toList();
     }
 
-    /** Whether that had stopped it, and nothing stops it any more. */
+    /** Removes the stop for a condition that was met late or waived. Returns true if that unfroze the money. */
     public boolean madeGood(UUID condition) {
         boolean before = stopped();
         stops = stops.stream().filter(it -> !it.condition().equals(condition)).toList();
         return before && !stopped();
     }
 
-    /** Whether that had stopped it. */
+    /** Removes all stops after a new approval. Returns true if there were any. */
     public boolean approvedAgain() {
         boolean before = stopped();
         stops = List.of();
@@ -324,7 +324,7 @@ public class Project {
         return course.running();
     }
 
-    /** No money leaves, although it was released. */
+    /** Whether spending is blocked, even of released money. */
     public boolean frozen() {
         return stopped() || status() != ProjectStatus.ACTIVE;
     }
@@ -374,7 +374,7 @@ public class Project {
         return course.status();
     }
 
-    /** Whether it is back in this stage because a gate sent it. */
+    /** Whether a gate sent the project back to this stage. */
     public boolean recycled() {
         return course.recycled();
     }

@@ -35,8 +35,8 @@ import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Component;
 
 /**
- * Who sees a project, and how much of it. Councils and advisers get what was submitted to them, its stage and its totals. For anybody
- * else it does not exist: {@link NotFound}, the same as for an unknown id.
+ * The access rules for projects and working groups. Councils and advisers see what was submitted to them, the stage and the
+ * totals. Users without access get {@link NotFound}, as for an unknown id.
  */
 @Component
 public class ProjectAccess {
@@ -78,7 +78,7 @@ public class ProjectAccess {
         this.currentActor = currentActor;
     }
 
-    /** The project, if the acting person sees it. */
+    /** Returns the project if the current user may see it. */
     public Project visible(UUID id) {
         return past.there("project", "id", id, () -> past.ifOpenNow(() -> seen(id)));
     }
@@ -91,7 +91,10 @@ public class ProjectAccess {
         return project;
     }
 
-    /** Whether the acting person sees running work in it: its team, its group, whoever else decides at its gates, and the auditor. */
+    /**
+     * Whether the current user may see the project's work in progress. The team, the working group, other gate deciders and
+     * auditors may.
+     */
     public boolean seesWork(Project project) {
         return seesWorkOf(project.initiative()) || inGroup(project) || decided().contains(project.id());
     }
@@ -137,7 +140,7 @@ public class ProjectAccess {
                 .toList();
     }
 
-    /** Those at whose gates the acting person decides or decided in the place of a director. */
+    /** Returns the projects whose gates the current user decides or decided instead of the director. */
     private Set<UUID> decided() {
         return past.now(() -> tasks.projectsInPerson(ProjectModels.GATE));
     }
@@ -147,10 +150,11 @@ public class ProjectAccess {
     }
 
     /**
-     * The condition that the acting person sees {@code project p}: everything, or what belongs to own initiatives and groups, what that
-     * person decides or decided at a gate, and what is or was before an own body, unless recused from it. {@link #bind} gives it what
-     * it asks for, and tells whether there is any way to see one: for whoever has none, as administrators, no project is looked at.
-     * Groups and gates are hidden in subqueries: PostgreSQL would weigh each of thousands by itself as it plans.
+     * The SQL condition that the current user may see {@code project p}. A user sees all projects, or those of their own
+     * initiatives and groups, those whose gates they decide or decided, and those submitted to their bodies unless they are
+     * recused. {@link #bind} sets the parameters, including a flag that skips the search for users with no access at all,
+     * such as administrators. Groups and gates are wrapped in subqueries, because the PostgreSQL planner would otherwise
+     * estimate each of thousands of ids separately.
      */
     static final String SEEN =
             """
@@ -186,7 +190,7 @@ public class ProjectAccess {
         return ":any AND (SELECT %s FROM project p WHERE p.id = %s)".formatted(SEEN, project);
     }
 
-    /** Projects that were put before a body of the acting person, without those from which that person is recused. */
+    /** Returns the projects submitted to the current user's bodies, except those from which the user is recused. */
     public Set<UUID> shown() {
         Map<UUID, Set<UUID>> items = sheets.before(access.bodiesOf(currentActor.person()));
         Set<UUID> recused =
@@ -197,7 +201,7 @@ public class ProjectAccess {
                 .collect(Collectors.toSet());
     }
 
-    /** Members of a body see what was put before it, unless they are recused from it. */
+    /** Members of a body see the projects submitted to it, unless they are recused. */
     private void mustBeShown(Project project) {
         List<ProjectSheet> shown = submitted(project);
         if (shown.isEmpty()) {
@@ -212,7 +216,7 @@ public class ProjectAccess {
                 && past.now(() -> groups.groupsOf(currentActor.person())).contains(group);
     }
 
-    /** The director and the professional form working groups, while the initiative is at work. */
+    /** The director and the professional may form working groups while the initiative is active. */
     public Permission permissionToFormGroups(UUID initiative) {
         return runs(initiative)
                 ? initiatives.status(initiative).work()
@@ -225,7 +229,7 @@ public class ProjectAccess {
                 .unless(!group.open(), () -> new StateMoved("problem.group-closed"));
     }
 
-    /** The groups of an initiative as far as the acting person is told of them: all to whoever sees its work, their own to members. */
+    /** Returns an initiative's working groups: all of them for users who may see its work, and otherwise the user's own. */
     public List<WorkingGroup> groupsOf(UUID initiative) {
         List<WorkingGroup> mine = myGroups().stream()
                 .filter(it -> it.initiative().equals(initiative))
@@ -237,17 +241,17 @@ public class ProjectAccess {
         return mine;
     }
 
-    /** Groups to which the acting person belongs. */
+    /** Returns the current user's working groups. */
     public List<WorkingGroup> myGroups() {
         return groups.ofPerson(currentActor.person());
     }
 
-    /** The same a page at a time, by theme. */
+    /** Returns a page of the current user's working groups, ordered by theme. */
     public PageOf<WorkingGroup> myGroups(@Nullable String after, int limit) {
         return groups.ofPerson(currentActor.person(), after, limit);
     }
 
-    /** The group, if the acting person belongs to it or sees the work of its initiative. */
+    /** Returns the group if the current user belongs to it or may see its initiative's work. */
     public WorkingGroup group(UUID id) {
         return past.there("project_group", id, () -> known(id));
     }
@@ -258,7 +262,7 @@ public class ProjectAccess {
                 .orElseThrow(() -> new NotFound("problem.group-not-found"));
     }
 
-    /** Whether the acting person sees the work in all projects of an initiative: its team and auditors. */
+    /** Whether the current user may see the work in all of an initiative's projects, as its team and auditors may. */
     public boolean seesWorkOf(UUID initiative) {
         return seesWork(access.sight(initiatives.get(initiative)));
     }
@@ -274,7 +278,7 @@ public class ProjectAccess {
                 .anyMatch(it -> it.role() != TeamRole.SECRETARY);
     }
 
-    /** Members of the team and of working groups propose projects, while the initiative is at work. Outsiders get a 404. */
+    /** Members of the team and of working groups may propose projects while the initiative is active. Outsiders get a 404. */
     public Permission permissionToPropose(Initiative initiative) {
         return Permission.granted()
                 .unless(
@@ -285,12 +289,12 @@ public class ProjectAccess {
                 .and(initiative.status().work());
     }
 
-    /** Whether the acting person belongs to the initiative or to one of its groups that are open. */
+    /** Whether the current user is in the initiative's team or in one of its open working groups. */
     private boolean mayPropose(UUID initiative) {
         return inTeam(initiative) || groups.proposes(initiative, currentActor.person());
     }
 
-    /** Groups that may carry what the acting person proposes: members propose for their own. */
+    /** Returns the groups for which the current user may propose a project. Users outside the team may choose only their own. */
     public List<WorkingGroup> proposingGroups(UUID initiative) {
         return (inTeam(initiative) ? groups.of(initiative) : myGroups())
                 .stream()

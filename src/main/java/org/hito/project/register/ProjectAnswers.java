@@ -8,7 +8,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** What the forms of a project told about criteria and scope: ticks, ratings and facts by their keys, the last ones. */
+/** Stores the latest answers about criteria and scope from a project's forms (checkboxes, ratings and facts), by key. */
 @Component
 public class ProjectAnswers {
 

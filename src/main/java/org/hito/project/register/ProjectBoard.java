@@ -4,7 +4,7 @@ import java.util.List;
 import org.hito.platform.PageOf;
 import org.springframework.stereotype.Component;
 
-/** Projects by the stage where they stand, a column each, as far as the acting person sees them. */
+/** Builds the board of the projects that the current user may see, with one column per stage. */
 @Component
 public class ProjectBoard {
 
@@ -16,7 +16,7 @@ public class ProjectBoard {
         this.list = list;
     }
 
-    /** @param cards the newest of the stage; {@code next} leads to the others */
+    /** @param cards the newest projects in the stage; {@code next} is the cursor for the rest */
     public record Column(ProjectStage stage, PageOf<ProjectSummary> cards) {}
 
     public List<Column> of(ProjectFilter filter) {

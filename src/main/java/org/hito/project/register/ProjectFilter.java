@@ -3,7 +3,7 @@ package org.hito.project.register;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Which projects of those that a reader sees; null leaves a side open. */
+/** A filter for the project list. A null field does not restrict. */
 public record ProjectFilter(
         @Nullable UUID initiative,
         @Nullable ProjectStage stage,

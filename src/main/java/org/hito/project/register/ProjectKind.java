@@ -1,6 +1,6 @@
 package org.hito.project.register;
 
-/** What firms undertake together (Q36). */
+/** The kinds of joint project that firms undertake (Q36). */
 public enum ProjectKind {
     JOINT_PRODUCT,
     TRADE,

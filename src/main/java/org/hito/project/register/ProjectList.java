@@ -25,11 +25,11 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Lists of projects as far as the acting person sees them, newest first. */
+/** Queries the projects that the current user may see, newest first. */
 @Component
 public class ProjectList {
 
-    /** As the index has it by which a column of the board begins. */
+    /** Must match the expression of the index that the board's columns use. */
     private static final String STAGE =
             """
             (CASE WHEN p.status = 'CLOSED' THEN 'CLOSED' WHEN p.gate = 'G0' THEN 'IDEA'
@@ -61,7 +61,8 @@ public class ProjectList {
 
     public PageOf<ProjectSummary> page(ProjectFilter filter, @Nullable String after, int limit) {
         Cursor cursor = Cursor.parse(after, 2);
-        // which ones is read from an index alone: whoever sees few of many would have all of them read
+        // Select the ids from an index alone. Otherwise all rows would be read for a user who sees few of many
+        // projects.
         List<ProjectSummary> rows = filtered(
                         filter,
                         SELECT + " WHERE p.id IN (SELECT p.id FROM project p",
@@ -77,7 +78,10 @@ public class ProjectList {
         return cut(rows, limit);
     }
 
-    /** The first page of each stage, whichever the filter names, in one statement: planning it takes longer than answering. */
+    /**
+     * Returns the first page of every stage, ignoring the filter's stage. It uses one statement, because planning takes
+     * longer than executing.
+     */
     Map<ProjectStage, PageOf<ProjectSummary>> ofEachStage(ProjectFilter filter, int limit) {
         List<ProjectSummary> rows = filtered(
                         filter,
@@ -98,7 +102,7 @@ public class ProjectList {
         return pages;
     }
 
-    /** By all but the stage. */
+    /** Applies every part of the filter except the stage. */
     private JdbcClient.StatementSpec filtered(ProjectFilter filter, String select, String rest) {
         return reached(
                         select,
@@ -123,7 +127,7 @@ public class ProjectList {
                 .list();
     }
 
-    /** Those of these initiatives that run and stand at a gate, newest first, as far as the acting person sees them. */
+    /** Returns the active projects of these initiatives at the gate that the current user may see, newest first. */
     public List<ProjectSummary> at(Gate gate, Collection<UUID> initiatives) {
         return reached(
                         SELECT,
@@ -134,7 +138,10 @@ public class ProjectList {
                 .list();
     }
 
-    /** Initiatives of the projects that the acting person sees; not as a join, which would hold each initiative against all projects. */
+    /**
+     * Returns the initiatives that have projects visible to the current user. A join would compare each initiative with all
+     * projects.
+     */
     public InitiativeChoice homes(@Nullable UUID chosen, @Nullable String called) {
         return choices.of(
                 "EXISTS (SELECT 1 FROM project p WHERE p.initiative = i.id AND " + ProjectAccess.SEEN + ") IS TRUE",
@@ -143,7 +150,7 @@ public class ProjectList {
                 called);
     }
 
-    /** Of these, the ones that the acting person sees. */
+    /** Returns those of the projects that the current user may see. */
     public Set<UUID> seen(Collection<UUID> projects) {
         return ReadOnce.read(
                 new Seen(Set.copyOf(projects)),
@@ -168,10 +175,10 @@ public class ProjectList {
                         .set();
     }
 
-    /** Those of them whose name has the word. */
+    /** Returns the visible projects whose name contains the search terms. */
     public List<UUID> called(String word, int limit) {
         String pattern = SearchWords.longest(word);
-        // the index of words finds them first: going back in time would take the accents off every name on the way
+        // Use the text index first. Scanning by date would strip the accents from every name on the way.
         return reached(
                         "SELECT p.id FROM (SELECT * FROM project WHERE %s LIKE (SELECT :word) OFFSET 0) p"
                                 .formatted(SearchWords.against(SearchWords.plainSql("name"), pattern)),
@@ -188,7 +195,7 @@ public class ProjectList {
         return access.bind(jdbc.sql(select + " WHERE " + ProjectAccess.SEEN + rest));
     }
 
-    /** One of them, for whoever may see it. */
+    /** Returns one project's summary. The caller checks access. */
     public ProjectSummary of(UUID id) {
         return jdbc.sql(SELECT + " WHERE p.id = ?")
                 .param(id)

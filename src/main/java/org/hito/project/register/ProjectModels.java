@@ -2,14 +2,14 @@ package org.hito.project.register;
 
 import java.util.Set;
 
-/** Which models lead a project. */
+/** The keys and element ids of the BPMN models that run a project. */
 public final class ProjectModels {
 
     public static final String GATING = "project-gating";
     public static final String STAGE = "project-stage";
     public static final String GATE = "project-gate";
 
-    /** Steps in which a person decides at a gate. */
+    /** The user tasks in which a person decides at a gate. */
     public static final Set<String> DECISIONS = Set.of("UserTask_DecideGate", "UserTask_DecideUnmet");
 
     private ProjectModels() {}

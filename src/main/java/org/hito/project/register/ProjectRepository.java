@@ -17,7 +17,7 @@ public interface ProjectRepository extends ListCrudRepository<Project, UUID> {
     @Query("UPDATE project SET gate = :gate, version = version + 1 WHERE id = :id AND gate <> :gate")
     void updateGate(UUID id, Gate gate);
 
-    /** What a project is called. */
+    /** A project's id and name. */
     record Named(UUID id, String name) {}
 
     @Query("SELECT id, name FROM project WHERE id IN (:ids)")

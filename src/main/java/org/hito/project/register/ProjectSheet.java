@@ -6,13 +6,13 @@ import org.hito.platform.Sha256;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A project as a council or its advisers got it.
+ * The frozen description of a project that a council or its advisers received.
  *
- * @param number counts the sheets of the project
- * @param item what the council was asked with it, or null
- * @param request what the advisers were asked with it, or null
+ * @param number the sheet's sequence number within the project
+ * @param item the matter that it was submitted with, or null
+ * @param request the consultation that it was sent with, or null
  * @param content canonical JSON
- * @param sha256 hex, of the content
+ * @param sha256 the hex hash of the content
  */
 public record ProjectSheet(
         UUID id,

@@ -20,7 +20,7 @@ import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Sheets that were put before bodies; the table refuses any change. */
+/** Stores the project sheets submitted to councils and advisers. The table is append-only. */
 @Component
 public class ProjectSheets implements FrozenPapers, FrozenFiles {
 
@@ -34,7 +34,7 @@ public class ProjectSheets implements FrozenPapers, FrozenFiles {
         this.jdbc = jdbc;
     }
 
-    /** Of the bodies before which it was. */
+    /** Returns the ids of the council matters about the project. */
     public List<UUID> items(UUID project) {
         return jdbc.sql("SELECT item FROM project_sheet WHERE project = ? AND item IS NOT NULL")
                 .param(project)
@@ -86,7 +86,7 @@ public class ProjectSheets implements FrozenPapers, FrozenFiles {
         return of(project).stream().anyMatch(it -> it.gate() == gate && it.request() != null);
     }
 
-    /** Of the project that an item asks about; empty for other items. */
+    /** Returns the sheet submitted with a matter; empty if the matter is not about a project. */
     public Optional<ProjectSheet> ofItem(UUID item) {
         return jdbc.sql("SELECT * FROM project_sheet WHERE item = ?")
                 .param(item)
@@ -94,7 +94,7 @@ public class ProjectSheets implements FrozenPapers, FrozenFiles {
                 .optional();
     }
 
-    /** Projects that were put before one of the bodies, with the items that asked about them; opinions have none. */
+    /** Returns the projects submitted to any of the bodies, each with its matters. A consultation has no matter. */
     public Map<UUID, Set<UUID>> before(Collection<UUID> bodies) {
         return ReadOnce.read(new Before(Set.copyOf(bodies)), () -> putBefore(bodies));
     }
@@ -118,7 +118,7 @@ public class ProjectSheets implements FrozenPapers, FrozenFiles {
         return items;
     }
 
-    /** Sheets of projects of an initiative that were put before one of the bodies. */
+    /** Returns the sheets of an initiative's projects that were submitted to any of the bodies. */
     public List<ProjectSheet> before(UUID initiative, Collection<UUID> bodies) {
         return bodies.isEmpty()
                 ? List.of()

@@ -1,6 +1,6 @@
 package org.hito.project.register;
 
-/** Where a project is on its way. */
+/** The stages of a project. */
 public enum ProjectStage {
     IDEA,
     SCREENING,

@@ -1,6 +1,6 @@
 package org.hito.project.register;
 
-/** Whether a project moves. */
+/** Whether a project is active, on hold, cancelled or completed. */
 public enum ProjectStatus {
     ACTIVE,
     HELD,

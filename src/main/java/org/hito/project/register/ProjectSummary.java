@@ -7,11 +7,11 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A project as a line or a card of a list.
+ * A project as a row or card in a list.
  *
- * @param initiative its id
+ * @param initiative the initiative's id
  * @param budget in Colombian pesos
- * @param macro decided by the promoter council at G2
+ * @param macro whether the promoter council decides on it at G2
  */
 public record ProjectSummary(
         UUID id,
@@ -28,10 +28,10 @@ public record ProjectSummary(
         @Nullable LocalDate heldUntil,
         Instant proposedAt) {
 
-    /** What a project may cost, what gates have set free, and what was spent. */
+    /** A project's total budget, the amount released by gates, and the amount spent. */
     public record Money(BigDecimal total, BigDecimal released, BigDecimal spent) {
 
-        /** What may still be spent, unless it is frozen. */
+        /** The amount that may still be spent, unless it is frozen. */
         public BigDecimal left() {
             return released.subtract(spent);
         }

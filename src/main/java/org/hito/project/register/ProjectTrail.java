@@ -10,7 +10,7 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.TrailEntry;
 import org.jspecify.annotations.Nullable;
 
-/** Entries about a project stand in the stream of its initiative and name it. */
+/** Builds the audit entries of a project. They go to its initiative's audit stream and name the project. */
 public final class ProjectTrail {
 
     public static final String RELEASED_AT = "releasedAt";
@@ -26,7 +26,7 @@ public final class ProjectTrail {
                 .with("name", project.name());
     }
 
-    /** One that moves the project: it says where it stands from then on. */
+    /** Builds an entry for a change of status, with the project's new state. */
     public static TrailEntry moved(Project project, String event) {
         return of(project, event)
                 .with("sentBack", project.recycled())
@@ -34,7 +34,7 @@ public final class ProjectTrail {
                 .with("endedAt", Objects.toString(project.endedAt(), null));
     }
 
-    /** One that says what the project costs, does and is to reach by then. */
+    /** Builds an entry with the project's current budget, deliverables and expected results. */
     public static TrailEntry budgeted(Project project, String event) {
         return of(project, event)
                 .with("total", project.budget().total())
@@ -79,7 +79,7 @@ public final class ProjectTrail {
         return result;
     }
 
-    /** The same of one that says what it is about. */
+    /** Adds the project's idea to an entry. */
     public static TrailEntry idea(Project project, TrailEntry entry) {
         Idea idea = project.idea();
         return entry.with("summary", idea.summary())
@@ -88,7 +88,7 @@ public final class ProjectTrail {
                 .with("bottleneck", idea.bottleneck());
     }
 
-    /** What was promised to a project, and by whom. */
+    /** Returns the pledged contributions and their contributors as audit data. */
     public static List<Map<String, Object>> promises(List<PromisedContribution> contributions) {
         return contributions.stream()
                 .map(it -> Map.<String, Object>of(
@@ -100,7 +100,7 @@ public final class ProjectTrail {
                 .toList();
     }
 
-    /** When each part was released, of those that were. */
+    /** Returns the release time of each released part. */
     public static List<String> releases(Budget budget) {
         return budget.parts().stream()
                 .flatMap(it -> Stream.ofNullable(it.releasedAt()))
@@ -108,7 +108,7 @@ public final class ProjectTrail {
                 .toList();
     }
 
-    /** What the money is for, and what of it was released. */
+    /** Returns the budget parts as audit data: their purpose and whether they were released. */
     public static List<Map<String, @Nullable Object>> parts(Budget budget) {
         return budget.parts().stream().map(ProjectTrail::part).toList();
     }

@@ -19,7 +19,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** The register of projects, for use cases. Who may see one is told by {@link ProjectAccess}. */
+/** Loads and stores projects for use cases. {@link ProjectAccess} checks who may see them. */
 @Component
 public class Projects implements ProjectNames {
 
@@ -47,7 +47,7 @@ public class Projects implements ProjectNames {
                 .collect(Collectors.toMap(ProjectRepository.Named::id, ProjectRepository.Named::name));
     }
 
-    /** Of all projects of an initiative, by their ids. */
+    /** Returns the names of an initiative's projects by id. */
     public Map<UUID, String> names(UUID initiative) {
         return ReadOnce.read(new In(initiative), () -> repository.namedIn(initiative)).stream()
                 .collect(Collectors.toMap(ProjectRepository.Named::id, ProjectRepository.Named::name));
@@ -58,11 +58,12 @@ public class Projects implements ProjectNames {
     private record RunningIn(UUID initiative) {}
 
     public List<Project> all(Collection<UUID> ids) {
-        // Long lists are not kept for the rest of the request. A missing project is, such as one of a later day.
+        // Only single projects are cached for the request. A missing one, such as a project created after the as-of
+        // date, is cached too.
         return ids.size() == 1 ? ReadOnce.read(new One(ids.iterator().next()), () -> whole.all(ids)) : whole.all(ids);
     }
 
-    /** Names of what each of these working groups carries, in the order in which it was proposed. */
+    /** Returns the names of each working group's projects, in the order in which they were proposed. */
     public Map<UUID, List<String>> ofGroups(Collection<UUID> groups) {
         return groups.isEmpty()
                 ? Map.of()
@@ -72,24 +73,24 @@ public class Projects implements ProjectNames {
                                 Collectors.mapping(ProjectRepository.Carried::name, Collectors.toList())));
     }
 
-    /** Names by id of what a working group carries, in the order in which it was proposed. */
+    /** Returns the names of a working group's projects by id, in the order in which they were proposed. */
     public Map<UUID, String> ofGroup(UUID group) {
         Map<UUID, String> names = new LinkedHashMap<>();
         repository.namedOf(group).forEach(it -> names.put(it.id(), it.name()));
         return names;
     }
 
-    /** Those that working groups carry; at least one group. */
+    /** Returns the projects of these working groups. Pass at least one group. */
     public List<Project> carriedBy(UUID initiative, Collection<UUID> groups) {
         return all(repository.carriedBy(initiative, groups));
     }
 
-    /** Those of an initiative that have not ended, in the order in which they are locked. */
+    /** Returns the ids of an initiative's running projects, in lock order. */
     public List<UUID> running(UUID initiative) {
         return ReadOnce.read(new RunningIn(initiative), () -> repository.running(initiative));
     }
 
-    /** The same of those that a working group carries. */
+    /** Returns the ids of a working group's running projects, in lock order. */
     public List<UUID> running(WorkingGroup group) {
         return repository.runningOf(group.id());
     }
@@ -112,7 +113,7 @@ public class Projects implements ProjectNames {
         return "PR-%d-%03d".formatted(clock.instant().atZone(ZoneOffset.UTC).getYear(), repository.nextReference());
     }
 
-    /** Locks the project's row, changes it and stores it; refused while its initiative rests. */
+    /** Locks, changes and stores the project. Throws unless its initiative is active. */
     @Transactional(propagation = Propagation.MANDATORY)
     public <T> T change(UUID id, Function<Project, T> change) {
         Project project = locked(id);
@@ -134,9 +135,9 @@ public class Projects implements ProjectNames {
         return project;
     }
 
-    /** The project with its row locked, while its initiative is at work. */
+    /** Locks and returns the project. Throws unless its initiative is active. */
     @Transactional(propagation = Propagation.MANDATORY)
-    @SuppressWarnings("ReturnValueIgnored") // the row is to be there and locked; what it holds is read next
+    @SuppressWarnings("ReturnValueIgnored") // The query only checks and locks the row; its data are read next.
     public Project locked(UUID id) {
         repository.lock(id).orElseThrow(() -> new NotFound("problem.project-not-found"));
         Project project = get(id);
@@ -144,9 +145,9 @@ public class Projects implements ProjectNames {
         return project;
     }
 
-    /** Changes it also while the initiative rests or ends. */
+    /** Changes the project even if its initiative is on hold or closing. */
     @Transactional(propagation = Propagation.MANDATORY)
-    @SuppressWarnings("ReturnValueIgnored") // the row is to be there and locked; what it holds is read next
+    @SuppressWarnings("ReturnValueIgnored") // The query only checks and locks the row; its data are read next.
     public <T> T changeWhatever(UUID id, Function<Project, T> change) {
         repository.lock(id).orElseThrow(() -> new NotFound("problem.project-not-found"));
         Project project = get(id);

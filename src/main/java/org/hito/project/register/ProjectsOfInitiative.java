@@ -16,7 +16,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** What the fate of an initiative does to its projects. */
+/** Suspends, resumes or ends an initiative's projects when the initiative is put on hold, resumed or closed. */
 @Component
 class ProjectsOfInitiative {
 

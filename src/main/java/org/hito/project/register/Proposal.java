@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** What a project begins with. */
+/** The data from which a project is created. */
 public record Proposal(
         UUID initiative,
         @Nullable UUID workingGroup,

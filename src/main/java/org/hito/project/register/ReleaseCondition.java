@@ -3,7 +3,7 @@ package org.hito.project.register;
 import java.util.UUID;
 import org.hito.platform.Permission;
 
-/** A reason outside its projects why nobody may release money in an initiative. */
+/** A rule outside the projects that can block all releases of money in an initiative. */
 public interface ReleaseCondition {
 
     Permission toRelease(UUID initiative);

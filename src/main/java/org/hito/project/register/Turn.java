@@ -3,10 +3,10 @@ package org.hito.project.register;
 import java.math.BigDecimal;
 
 /**
- * What a decision has done to a project.
+ * The effect of a gate decision on a project.
  *
- * @param fact what the model reads: an outcome, or {@code CYCLE} where the execution goes on
- * @param released money that is free from now on
+ * @param fact the value that the BPMN model reads: an outcome, or {@code CYCLE} if execution continues
+ * @param released the money that the decision released
  */
 public record Turn(String fact, BigDecimal released) {
 

@@ -12,7 +12,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Reads projects with all their lists in one statement: the repository, which stores them, asks for each list by itself. */
+/**
+ * Loads projects with all their child lists in one SQL statement. The repository, which stores them, would run one query per
+ * list.
+ */
 @Component
 class WholeProjects {
 

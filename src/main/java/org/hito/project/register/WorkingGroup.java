@@ -6,9 +6,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * People of firms and technicians around one theme, who formulate and carry out projects (Q28).
+ * A group of business people and technical staff who formulate and carry out projects on one theme (Q28).
  *
- * @param closedAt since when it takes no new project, or null
+ * @param closedAt when the group stopped taking new projects, or null
  */
 public record WorkingGroup(
         UUID id, UUID initiative, String theme, String purpose, List<UUID> members, @Nullable Instant closedAt) {

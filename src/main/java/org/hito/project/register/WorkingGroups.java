@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** The working groups of initiatives. */
+/** Loads and stores the working groups of initiatives. */
 @Component
 public class WorkingGroups implements GroupsOfPerson {
 
@@ -68,7 +68,7 @@ public class WorkingGroups implements GroupsOfPerson {
 
     private record One(@Nullable UUID id) {}
 
-    /** Those to which the person belongs today, whatever day is read: they open projects. */
+    /** Returns the person's groups as of today, even in an as-of view, because they grant access to projects. */
     @Override
     public List<UUID> groupsOf(UUID person) {
         return past.now(() -> ReadOnce.read(
@@ -85,7 +85,7 @@ public class WorkingGroups implements GroupsOfPerson {
         return find(group).map(WorkingGroup::members).orElse(List.of());
     }
 
-    /** Those of a person, by theme. */
+    /** Returns a person's groups, ordered by theme. */
     public List<WorkingGroup> ofPerson(UUID person) {
         return jdbc.sql(GROUPS + " WHERE g.id = ANY (?) ORDER BY g.theme, g.id")
                 .param(groupsOf(person).toArray(UUID[]::new))
@@ -93,7 +93,7 @@ public class WorkingGroups implements GroupsOfPerson {
                 .list();
     }
 
-    /** The same a page at a time. */
+    /** Returns a page of a person's groups, ordered by theme. */
     PageOf<WorkingGroup> ofPerson(UUID person, @Nullable String after, int limit) {
         Cursor cursor = Cursor.parse(after, 2);
         List<WorkingGroup> rows = jdbc.sql(GROUPS
@@ -109,7 +109,7 @@ public class WorkingGroups implements GroupsOfPerson {
         return PageOf.cut(rows, limit, it -> Cursor.of(it.theme(), it.id()));
     }
 
-    /** Whether somebody belongs to a group that may still propose in the initiative. */
+    /** Whether the person belongs to an open group of the initiative. */
     boolean proposes(UUID initiative, UUID person) {
         return ofPerson(person).stream()
                 .anyMatch(it -> it.open() && it.initiative().equals(initiative));

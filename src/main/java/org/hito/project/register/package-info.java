@@ -1,4 +1,4 @@
-/** Projects as they are on record: what each is, where it stands, who works on it and who sees it. */
+/** The project aggregate and its storage, with working groups, gate deciders and access rules. */
 @NamedInterface("register")
 @NullMarked
 package org.hito.project.register;

@@ -23,7 +23,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** What the work of a stage changes in a project; what was entered is kept by the task itself. */
+/** Applies the work submitted in a stage to the project. The task itself stores the form data. */
 @Component
 public class WorkOnProject {
 
@@ -68,7 +68,7 @@ public class WorkOnProject {
         done(id, "project.results-reported", it -> it.measure(told));
     }
 
-    /** Ticks, ratings and facts by the keys of their forms. */
+    /** Stores the answers about criteria and scope, by form field key. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void told(UUID id, Map<String, String> told) {
         answers.put(id, told);

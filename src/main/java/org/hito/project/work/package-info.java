@@ -1,4 +1,4 @@
-/** What a team works out between two gates: idea, formulation, progress, results. */
+/** The team's work between two gates: revising the idea, formulating the project, and reporting progress and results. */
 @NullMarked
 package org.hito.project.work;
 

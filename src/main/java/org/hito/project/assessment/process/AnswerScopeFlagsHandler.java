@@ -14,7 +14,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Hands out the flags of the last screening and keeps an answer to each. */
+/** Prefills the form with the scope flags of the latest screening, and stores an answer to each. */
 @Component
 class AnswerScopeFlagsHandler implements FormHandler<AnswerScopeFlagsForm> {
 

@@ -6,7 +6,7 @@ import org.hito.project.assessment.CheckScope;
 import org.hito.project.register.process.ProjectKey;
 import org.springframework.stereotype.Component;
 
-/** Holds the project against the scope of the direction and tells the gateway whether something was flagged. */
+/** Runs the project's scope check and sets the process variable {@code flagged} for the gateway. */
 @Component
 class CheckScopeDelegate implements JavaDelegate {
 

@@ -1,4 +1,4 @@
-/** The delegate and the form handler about the scope of the direction. They translate and hold no rule. */
+/** The delegate and the form handler for a project's scope check. They contain no business rules. */
 @NullMarked
 package org.hito.project.assessment.process;
 

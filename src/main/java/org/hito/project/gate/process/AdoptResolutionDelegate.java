@@ -6,7 +6,10 @@ import org.hito.project.assessment.GateDecisions;
 import org.hito.project.register.process.ProjectKey;
 import org.springframework.stereotype.Component;
 
-/** Tells the model what the council's resolution, already in force, has meant for the project. */
+/**
+ * Copies the outcome of the council's decision, which is already applied to the project, into the process variable
+ * {@code gateOutcome}.
+ */
 @Component
 class AdoptResolutionDelegate implements JavaDelegate {
 

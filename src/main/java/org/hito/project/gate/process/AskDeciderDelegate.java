@@ -7,7 +7,10 @@ import org.hito.project.gate.AskDecider;
 import org.hito.project.register.process.ProjectKey;
 import org.springframework.stereotype.Component;
 
-/** Asks whoever decides; item and request are the business keys of what is called then. */
+/**
+ * Routes the project to its decider. The variables {@code item} and {@code request} are the business keys of the processes
+ * called next.
+ */
 @Component
 class AskDeciderDelegate implements JavaDelegate {
 

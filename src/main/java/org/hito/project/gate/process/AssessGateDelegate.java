@@ -6,7 +6,7 @@ import org.hito.project.gate.AssessGate;
 import org.hito.project.register.process.ProjectKey;
 import org.springframework.stereotype.Component;
 
-/** Assesses what the project brings and tells the gateway whether everything is there that must be. */
+/** Assesses the project and sets the process variable {@code mustMet}: whether all mandatory criteria are met. */
 @Component
 class AssessGateDelegate implements JavaDelegate {
 

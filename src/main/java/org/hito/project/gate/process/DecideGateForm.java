@@ -4,6 +4,6 @@ import java.time.LocalDate;
 import org.hito.project.register.GateOutcome;
 import org.jspecify.annotations.Nullable;
 
-/** A decision at a gate. */
+/** The form data of a decision at a gate. */
 public record DecideGateForm(@Nullable String findings, GateOutcome decision, @Nullable LocalDate until, String grounds)
         implements GateForm {}

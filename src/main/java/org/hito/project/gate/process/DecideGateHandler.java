@@ -2,7 +2,7 @@ package org.hito.project.gate.process;
 
 import org.springframework.stereotype.Component;
 
-/** The director decides. */
+/** Handles the director's decision at a gate. */
 @Component
 class DecideGateHandler extends GateHandler<DecideGateForm> {
 

@@ -4,7 +4,7 @@ import java.time.LocalDate;
 import org.hito.project.register.GateOutcome;
 import org.jspecify.annotations.Nullable;
 
-/** A decision where something is missing that must be there. */
+/** The form data of a gate decision when a mandatory criterion is not met. */
 public record DecideUnmetForm(
         @Nullable String findings, GateOutcome decision, @Nullable LocalDate until, String grounds)
         implements GateForm {}

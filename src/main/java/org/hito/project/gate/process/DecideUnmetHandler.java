@@ -2,7 +2,7 @@ package org.hito.project.gate.process;
 
 import org.springframework.stereotype.Component;
 
-/** The director decides about a project that cannot go on as it is. */
+/** Handles the director's decision on a project that fails a mandatory criterion. */
 @Component
 class DecideUnmetHandler extends GateHandler<DecideUnmetForm> {
 

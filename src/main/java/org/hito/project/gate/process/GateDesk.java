@@ -26,7 +26,7 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What both forms of decision have in common: what is read before, and what a decision does. */
+/** Prefills, validates and submits both gate decision forms. */
 @Component
 class GateDesk {
 
@@ -81,7 +81,7 @@ class GateDesk {
         return messages.getMessage(key, arguments, LocaleContextHolder.getLocale());
     }
 
-    /** Why no money may be released now. */
+    /** Returns the reason why no money may be released now, if any. */
     private Optional<String> heldBack(TaskFacts task) {
         return decideGate
                 .toRelease(projects.get(ProjectKey.of(task)))

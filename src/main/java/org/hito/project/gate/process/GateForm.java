@@ -4,7 +4,7 @@ import java.time.LocalDate;
 import org.hito.project.register.GateOutcome;
 import org.jspecify.annotations.Nullable;
 
-/** What both forms of decision ask for. */
+/** The fields that both gate decision forms share. */
 interface GateForm {
 
     GateOutcome decision();

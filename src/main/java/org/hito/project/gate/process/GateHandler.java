@@ -10,7 +10,7 @@ import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.TaskFacts;
 
-/** What both forms of decision have in common; they differ in what may be decided. */
+/** The base handler of both gate decision forms, which differ only in the allowed outcomes. */
 @Irreversible(value = "confirm.cancel-project", field = "decision", option = "KILL")
 abstract class GateHandler<F extends GateForm> implements FormHandler<F> {
 
@@ -25,7 +25,7 @@ abstract class GateHandler<F extends GateForm> implements FormHandler<F> {
         return true;
     }
 
-    /** Every decision is a fresh one. */
+    /** A decision never starts from the previous answers. */
     @Override
     public boolean beginsWithLastEntry() {
         return false;

@@ -9,7 +9,7 @@ import org.hito.project.register.process.ProjectKey;
 import org.hito.workflow.engine.ModelBean;
 import org.springframework.stereotype.Component;
 
-/** The end of the day to which a project is held. */
+/** Gives the BPMN model the time at which a project's hold expires: the end of its last day. */
 @Component("heldUntil")
 public class HeldUntil implements ModelBean {
 

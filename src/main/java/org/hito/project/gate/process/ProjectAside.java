@@ -17,7 +17,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Beside a task of a project: where all that is known of it is read. */
+/** Shows a link to the project and its earlier gate decisions beside each of its tasks. */
 @Component
 class ProjectAside implements TaskAside {
 

@@ -23,11 +23,14 @@ import org.hito.workflow.task.TaskScopes;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Tasks of a project are for the team of its initiative and the members of its group; its gates for whoever decides there. */
+/**
+ * Defines the audience and due date of project tasks. Work goes to the initiative's team and the working group's members,
+ * and gate decisions go to the gate's decider.
+ */
 @Component
 class ProjectTasks implements TaskScopes {
 
-    /** Ours: working days for work on a project whose day nobody sets. */
+    /** The working days allowed for project work without a set deadline. The number is Hito's own choice. */
     private static final int TERM = 10;
 
     private final Projects projects;
@@ -68,8 +71,8 @@ class ProjectTasks implements TaskScopes {
     }
 
     /**
-     * While it is held, the day to which it is: what it owes waits as well. A report of progress when the first open
-     * deliverable is; other work two weeks after it opened, so that somebody is reminded of it.
+     * Returns the task's due date. For a project on hold it is the end of the hold. A progress report is due with the first
+     * open deliverable. Other work is due two weeks after it opened, so that a reminder is sent.
      */
     private @Nullable Instant due(Project project) {
         if (project.status() == ProjectStatus.HELD) {

@@ -2,5 +2,5 @@ package org.hito.project.gate.process;
 
 import org.jspecify.annotations.Nullable;
 
-/** Why a held project goes on. */
+/** The form data for resuming a project that is on hold. */
 public record ResumeProjectForm(@Nullable String held, String grounds) {}

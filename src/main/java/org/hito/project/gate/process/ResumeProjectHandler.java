@@ -10,7 +10,7 @@ import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Ends a hold by hand. */
+/** Handles the task that ends a project's hold early. */
 @Component
 class ResumeProjectHandler implements FormHandler<ResumeProjectForm> {
 

@@ -1,4 +1,4 @@
-/** What the models of gates call: each translates and calls one use case. It holds no rule. */
+/** The delegates and form handlers of the gate processes. Each calls one use case and contains no business rules. */
 @NullMarked
 package org.hito.project.gate.process;
 

@@ -13,7 +13,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Working groups of an initiative by API. */
+/** The REST endpoint that lists an initiative's working groups. */
 @RestController
 @RequestMapping("/api/initiatives/{id}/groups")
 class GroupApi {

@@ -13,7 +13,7 @@ import org.hito.project.register.WorkingGroup;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Working groups with the names of their members. */
+/** Builds views of working groups, with the names of their members. */
 @Component
 class GroupViews implements ApiView<WorkingGroup, GroupViews.GroupView> {
 
@@ -21,7 +21,7 @@ class GroupViews implements ApiView<WorkingGroup, GroupViews.GroupView> {
 
     record Carried(UUID id, String name) {}
 
-    /** @param closedAt since when it takes no new project, or null */
+    /** @param closedAt when the group stopped taking new projects, or null */
     record GroupView(
             UUID id,
             UUID initiative,
@@ -41,7 +41,7 @@ class GroupViews implements ApiView<WorkingGroup, GroupViews.GroupView> {
         this.people = people;
     }
 
-    /** As far as the acting person is told of them. */
+    /** Returns the initiative's groups that the current user may see. */
     List<GroupView> of(UUID initiative) {
         return access.groupsOf(initiative).stream().map(this::view).toList();
     }

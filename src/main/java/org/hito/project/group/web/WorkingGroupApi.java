@@ -7,7 +7,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** A working group by API. */
+/** The REST endpoint that reads one working group. */
 @RestController
 @RequestMapping("/api/groups/{id}")
 class WorkingGroupApi {

@@ -15,7 +15,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
 
-/** The page of a working group: who belongs to it and which projects it carries, for its members and the team. */
+/** The page of a working group, which shows its members and projects to the members and the team. */
 @Controller
 @RequestMapping("/groups/{id}")
 class WorkingGroupPages {

@@ -1,4 +1,4 @@
-/** Working groups over HTTP. */
+/** The pages and REST endpoints for working groups. */
 @NullMarked
 package org.hito.project.group.web;
 

@@ -26,19 +26,19 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The money of projects by API. */
+/** The REST endpoint that lists a project's expenses. */
 @RestController
 @RequestMapping("/api/projects/{id}/spendings")
 class SpendingApi implements ApiView<Spending, SpendingApi.SpendingJson> {
 
     /**
-     * Money that was spent.
+     * An expense.
      *
-     * @param payee null where nobody was paid
-     * @param purpose null where it was spent of a contribution, whose form does not ask it
-     * @param contribution that brought the money, or null
-     * @param evidence ids of documents
-     * @param recordedBy username
+     * @param payee null if there is no payee
+     * @param purpose null for an expense from a contribution, whose form has no such field
+     * @param contribution the contribution that paid, or null
+     * @param evidence document ids
+     * @param recordedBy a username
      */
     record SpendingJson(
             UUID id,

@@ -1,4 +1,4 @@
-/** Spendings over HTTP. */
+/** The REST API for project expenses. */
 @NullMarked
 package org.hito.project.money.web;
 

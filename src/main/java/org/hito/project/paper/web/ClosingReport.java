@@ -28,15 +28,15 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** What a closed project leaves: results against what was expected, lessons, money and every gate decision, on paper. */
+/** Prints the PDF report of a closed project: actual and expected results, lessons, money and every gate decision. */
 @Component
 class ClosingReport {
 
-    /** A result against what was expected of it, in words. */
+    /** A result with its baseline, target and measured value, formatted for printing. */
     public record Line(
             String result, String indicator, String baseline, String target, String measured, String comment) {}
 
-    /** A line of two columns, or of a decision and its grounds. */
+    /** A row of the report: a label and value, or a decision and its reason. */
     public record Fact(String name, String value, String note) {}
 
     private static final String RESULTS = "report-results";
@@ -70,7 +70,7 @@ class ClosingReport {
         this.access = access;
     }
 
-    /** The same bytes for the same project and language; {@link StateMoved} while it is not closed. */
+    /** Returns the same bytes for the same project and language. Throws {@link StateMoved} if the project is not closed. */
     byte[] print(UUID id) {
         ProjectView project = read.view(access.atWork(id));
         if (project.status() != ProjectStatus.CLOSED) {

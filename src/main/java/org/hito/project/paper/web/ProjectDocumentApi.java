@@ -12,7 +12,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** What there is to read about a project, by API. */
+/** The REST endpoint that lists a project's documents. */
 @RestController
 class ProjectDocumentApi {
 

@@ -14,7 +14,7 @@ import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 
-/** What there is to read about a project. */
+/** The page that lists a project's documents. */
 @Controller
 class ProjectDocumentPages {
 

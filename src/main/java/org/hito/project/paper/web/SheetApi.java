@@ -7,7 +7,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Sheets of projects as bodies got them. */
+/** The REST endpoint that reads a submitted project sheet. */
 @RestController
 class SheetApi {
 

@@ -7,7 +7,7 @@ import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 
-/** A sheet of a project as its body got it, for reading. */
+/** The page that shows a submitted project sheet. */
 @Controller
 class SheetPages {
 

@@ -1,4 +1,4 @@
-/** Sheets, documents and the closing report over HTTP. */
+/** The pages and REST endpoints for a project's sheets, documents and closing report. */
 @NullMarked
 package org.hito.project.paper.web;
 

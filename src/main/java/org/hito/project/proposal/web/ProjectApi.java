@@ -16,7 +16,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Projects by API; whatever a project needs to move is asked by its tasks. */
+/** The REST endpoints that list and read projects. A project advances through its tasks, not through these endpoints. */
 @RestController
 class ProjectApi {
 

@@ -1,4 +1,4 @@
-/** Proposing a project, and projects as programs are told of them. */
+/** The REST API for projects. */
 @NullMarked
 package org.hito.project.proposal.web;
 

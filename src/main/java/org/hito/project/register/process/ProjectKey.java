@@ -4,7 +4,7 @@ import java.util.UUID;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.hito.workflow.task.TaskFacts;
 
-/** The project of a token or a task: the business key of all its models. */
+/** Reads the project id from the business key of a process execution or task. */
 public final class ProjectKey {
 
     private ProjectKey() {}

@@ -5,12 +5,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The answers of a form that are one word each: ticks, ratings, facts. */
+/** Extracts a form's single-value answers (checkboxes, ratings and facts) as a map. */
 public final class Told {
 
     private Told() {}
 
-    /** @param apart keys of answers that are no such words */
+    /** @param apart the fields to leave out, because they are not such answers */
     public static Map<String, String> of(Record form, String... apart) {
         Map<String, String> told = new HashMap<>();
         for (RecordComponent part : form.getClass().getRecordComponents()) {

@@ -1,4 +1,4 @@
-/** What the handlers of all rooms say and find alike: the project of a task, and typed data in words. */
+/** Helpers shared by the project form handlers: finding a task's project, and converting form data to text values. */
 @NullMarked
 package org.hito.project.register.process;
 

@@ -9,11 +9,11 @@ import org.hito.project.register.ProjectStage;
 import org.hito.project.register.ProjectStatus;
 import org.jspecify.annotations.Nullable;
 
-/** The filter of a list of projects as an address names it; what is left out or empty leaves a side open. */
+/** The query parameters of the project list. A missing or empty parameter does not restrict. */
 public record AskedProjects(
         @Nullable String initiative, @Nullable String stage, @Nullable String status, @Nullable String kind) {
 
-    /** Nothing where the initiative is unknown. */
+    /** Returns empty if the initiative is unknown. */
     public Optional<ProjectFilter> filter() {
         ProjectStage atStage = Constants.ifNamed(ProjectStage.values(), stage);
         ProjectStatus inStatus = Constants.ifNamed(ProjectStatus.values(), status);

@@ -23,7 +23,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** Boards of projects: of the community and of one initiative; a stage alone is a list. */
+/** The project board pages, for the community and for one initiative. Filtering by one stage shows a list instead. */
 @Controller
 class ProjectPages {
 

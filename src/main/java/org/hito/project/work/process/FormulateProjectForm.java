@@ -13,7 +13,7 @@ import org.hito.project.register.Partner;
 import org.hito.project.register.PromisedContribution;
 import org.jspecify.annotations.Nullable;
 
-/** Deliverables, money, contributions and partners of a project. */
+/** The form data for formulating a project: deliverables, budget, contributions and partners. */
 public record FormulateProjectForm(
         String objective,
         List<DeliverableRow> deliverables,

@@ -22,7 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Settles what the project delivers and costs. */
+/** Handles the formulation task, which sets the project's deliverables and budget. */
 @Component
 class FormulateProjectHandler implements FormHandler<FormulateProjectForm> {
 
@@ -36,7 +36,7 @@ class FormulateProjectHandler implements FormHandler<FormulateProjectForm> {
         this.json = json;
     }
 
-    /** The parts that no gate has released yet; the others stay as they are. */
+    /** Prefills only the unreleased budget parts, because released ones cannot change. */
     @Override
     public FormPrefill prefill(TaskFacts task) {
         Budget budget = projects.get(ProjectKey.of(task)).budget();

@@ -6,7 +6,7 @@ import java.util.List;
 import org.hito.project.register.Deliverable;
 import org.jspecify.annotations.Nullable;
 
-/** How the deliverables stand at the end of a cycle. */
+/** The form data of a progress report at the end of an execution cycle. */
 public record ReportProgressForm(
         List<Row> deliverables,
         boolean spendingRecorded,

@@ -15,7 +15,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Asks about each open deliverable. */
+/** Handles the progress report task, with one row for each open deliverable. */
 @Component
 class ReportProgressHandler implements FormHandler<ReportProgressForm> {
 

@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What was reached, and what was learnt. */
+/** The form data of a project's final report: measured results and lessons learnt. */
 public record ReportResultsForm(
         List<Row> results,
         String lessons,

@@ -16,7 +16,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Asks what each promised result has come to. */
+/** Handles the results report task, with one row for each promised result. */
 @Component
 class ReportResultsHandler implements FormHandler<ReportResultsForm> {
 

@@ -5,7 +5,7 @@ import java.util.List;
 import org.hito.project.proposal.ProposeProjectForm;
 import org.hito.project.register.Intervention;
 
-/** The idea as it stands after it was sent back. */
+/** The form data for revising a project idea that a gate sent back. */
 public record ReviseIdeaForm(
         String changes,
         String summary,

@@ -22,7 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Hands out the idea as it stands and keeps it as revised. */
+/** Prefills the form with the project's current idea, and stores the revision. */
 @Component
 class ReviseIdeaHandler implements FormHandler<ReviseIdeaForm> {
 

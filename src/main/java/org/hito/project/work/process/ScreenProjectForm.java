@@ -3,7 +3,7 @@ package org.hito.project.work.process;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What must be there, what is weighed, and the facts about the scope of the direction. */
+/** The form data of a project screening: mandatory criteria, weighted ratings and scope questions. */
 public record ScreenProjectForm(
         boolean answersBottleneck,
         boolean severalFirms,

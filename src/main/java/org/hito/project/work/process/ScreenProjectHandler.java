@@ -9,7 +9,7 @@ import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 
-/** Keeps what the screening told. */
+/** Handles the screening task and stores its answers. */
 @Component
 class ScreenProjectHandler implements FormHandler<ScreenProjectForm> {
 

@@ -1,4 +1,4 @@
-/** The form handlers of that work. They translate and hold no rule. */
+/** The form handlers for the work in a project's stages. They contain no business rules. */
 @NullMarked
 package org.hito.project.work.process;
 
