@@ -13,7 +13,10 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Reads what another community tells everybody. It is a stranger: little time, little size, no way elsewhere, and a fixed shape. */
+/**
+ * Fetches another community's public data over HTTP. The server is untrusted, so time and size are limited, redirects are
+ * not followed, and the JSON must match the schema.
+ */
 @Component
 class AskCommunity {
 

@@ -15,7 +15,7 @@ final class CommunityAddress {
 
     private CommunityAddress() {}
 
-    /** The address of the data of a community, of which people know the server, or its public page. */
+    /** Returns the URL of a community's JSON data, given the address of its server or public page. */
     static String data(@Nullable String typed) {
         String address = typed == null ? "" : typed.strip();
         try {

@@ -14,15 +14,15 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Holds data against {@code src/docs/community.schema.json}. It knows the words of JSON Schema that stand there, and refuses a schema
- * with others rather than let through what they forbid.
+ * Validates JSON against {@code src/docs/community.schema.json}. It supports only the JSON Schema keywords used there, and
+ * throws on any other instead of ignoring it.
  */
 @Component
 public class CommunityShape {
 
     private static final Set<String> ONLY_TOLD = Set.of("$schema", "$id", "$defs", "title", "description");
 
-    /** Read when it is first asked for: most starts never do. */
+    /** Loads the schema on first use, because most runs never need it. */
     private static final class Stated {
 
         private static final JsonNode SCHEMA = read();
@@ -36,7 +36,7 @@ public class CommunityShape {
         }
     }
 
-    /** What is wrong, by path; empty where the data have the shape. */
+    /** Returns the violations with their paths; empty if the data are valid. */
     public List<String> faults(JsonNode data) {
         List<String> faults = new ArrayList<>();
         hold(Stated.SCHEMA, data, "$", faults);
@@ -82,7 +82,7 @@ public class CommunityShape {
                         || Pattern.compile(value.asString())
                                 .matcher(data.asString())
                                 .find();
-            // what no computer number holds is too large, whatever its sign
+            // A number outside the range of a double counts as too large, whatever its sign.
             case "minimum" -> !data.isNumber() || data.asDouble(Double.POSITIVE_INFINITY) >= value.doubleValue();
             case "maximum" -> !data.isNumber() || data.asDouble(Double.POSITIVE_INFINITY) <= value.doubleValue();
             default -> throw new IllegalStateException("The schema says " + word + ", which nobody here understands");

@@ -6,13 +6,13 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Another community.
+ * Another community whose public data this instance fetches.
  *
- * @param address of its data
- * @param askedAt when it was last asked
- * @param toldAt when it last answered
- * @param told what it told then, null while it never did
- * @param trouble key of the sentence that says why it did not answer last time, or null
+ * @param address the URL of its data
+ * @param askedAt the time of the last request
+ * @param toldAt the time of the last successful response
+ * @param told the data of that response; null if there never was one
+ * @param trouble the message key that explains why the last request failed, or null
  */
 public record Neighbour(
         UUID id,
@@ -22,7 +22,7 @@ public record Neighbour(
         @Nullable ToldByCommunity told,
         @Nullable String trouble) {
 
-    /** The page for people beside the data. */
+    /** Returns the URL of the community's public HTML page. */
     public String page() {
         return URI.create(address).resolve(".").resolve("../public").toString();
     }

@@ -10,7 +10,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The addresses of other communities with what they told last. */
+/** SQL access to the addresses of other communities and their last fetched data. */
 @Component
 class NeighbourTable {
 
@@ -37,7 +37,7 @@ class NeighbourTable {
                 .optional();
     }
 
-    /** False where it is named already. */
+    /** Returns false if the address is already stored. */
     boolean add(UUID id, String address, UUID by, Instant at) {
         return jdbc.sql(
                                 "INSERT INTO publication_neighbour (id, address, named_by, named_at) VALUES (?, ?, ?, ?) ON CONFLICT DO NOTHING")
@@ -50,7 +50,7 @@ class NeighbourTable {
         jdbc.sql("DELETE FROM publication_neighbour WHERE id = ?").param(id).update();
     }
 
-    /** Takes it on to ask it, unless it was asked since, by whatever node. */
+    /** Claims the next fetch. Returns false if any instance has fetched the community since the given time. */
     boolean claim(UUID id, Instant since, Instant now) {
         return jdbc.sql(
                                 "UPDATE publication_neighbour SET asked_at = ? WHERE id = ? AND (asked_at IS NULL OR asked_at < ?)")
@@ -65,7 +65,7 @@ class NeighbourTable {
                 .update();
     }
 
-    /** What it told before stays, with its day. */
+    /** Records a failed fetch. The earlier data and their date remain. */
     void silent(UUID id, String trouble) {
         jdbc.sql("UPDATE publication_neighbour SET trouble = ? WHERE id = ?")
                 .params(trouble, id)

@@ -17,13 +17,16 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** The other communities of the network. Administrators name them; everybody who is signed in reads what they told. */
+/**
+ * Manages the other communities in the network and fetches their public data. Administrators add them, and every signed-in
+ * user may read the data.
+ */
 @Component
 public class Neighbours {
 
     static final int MOST = 30;
 
-    /** Once a day, even where the hour at which it is asked moves a little. */
+    /** Slightly under a day, so that the fetch stays daily even if the job's start time drifts. */
     private static final Duration A_DAY = Duration.ofHours(23);
 
     private static final Duration A_MOMENT = Duration.ofSeconds(10);
@@ -55,12 +58,12 @@ public class Neighbours {
         return table.all();
     }
 
-    /** Only administrators add, read again and remove communities. The commands check this. */
+    /** Only administrators may add, refresh and remove communities. The commands check this. */
     Permission permission() {
         return people.permission(Role.ADMINISTRATOR);
     }
 
-    /** Names another community and reads it at once. */
+    /** Adds another community and fetches its data at once. */
     public Neighbour name(@Nullable String typed) {
         UUID by = people.current().id();
         String address = CommunityAddress.data(typed);
@@ -75,7 +78,7 @@ public class Neighbours {
             trail.record(TrailEntry.of(AuditStream.SYSTEM, "publication.community-named")
                     .with("address", address));
         });
-        // no connection waits for a stranger
+        // Outside the transaction, so that no database connection waits for a remote server.
         read(table.find(id).orElseThrow(), A_DAY);
         return table.find(id).orElseThrow();
     }
@@ -89,13 +92,13 @@ public class Neighbours {
         });
     }
 
-    /** Asks one again, once whatever kept it from answering is mended; not more often than a stranger bears. */
+    /** Fetches one community again, for example after its server was fixed. Rate-limited to protect that server. */
     public Neighbour readAgain(UUID id) {
         read(table.find(id).orElseThrow(() -> new NotFound("problem.community-not-found")), A_MOMENT);
         return table.find(id).orElseThrow(() -> new NotFound("problem.community-not-found"));
     }
 
-    /** Asks those that were not asked today, one after the other. */
+    /** Fetches, one at a time, the communities that have not been fetched for a day. */
     public void read() {
         table.all().forEach(it -> read(it, A_DAY));
     }

@@ -3,7 +3,7 @@ package org.hito.publication.network;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/** Looks every hour which communities were not asked for a day. */
+/** An hourly job that fetches the data of other communities not fetched for a day. */
 @Component
 class NetworkClock {
 

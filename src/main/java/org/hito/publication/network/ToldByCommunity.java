@@ -6,9 +6,9 @@ import org.hito.publication.open.PublicCommunity;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is kept of what another community tells.
+ * The stored part of another community's public data.
  *
- * @param on day of its figures, null while nothing of it is public
+ * @param on the date of its metrics; null if it has published nothing
  */
 public record ToldByCommunity(String community, @Nullable LocalDate on, CommunityTotals totals) {
 

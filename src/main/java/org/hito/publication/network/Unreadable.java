@@ -1,6 +1,6 @@
 package org.hito.publication.network;
 
-/** Another community could not be read; the message is the key of the sentence that says why. */
+/** Thrown when another community's data cannot be read. The exception message is the message key of the reason. */
 class Unreadable extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

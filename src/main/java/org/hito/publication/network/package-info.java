@@ -1,4 +1,4 @@
-/** Other communities: their addresses, what they told last, and how they are read without trusting them. */
+/** Other communities: their addresses, their last fetched data, and the client that reads them as untrusted input. */
 @NullMarked
 package org.hito.publication.network;
 

@@ -10,9 +10,9 @@ import org.hito.publication.page.PublicFigures;
 import org.hito.publication.page.PublicFigures.Money;
 
 /**
- * What the public pages of a community come to. Who takes part in two initiatives is counted in both.
+ * The totals over a community's public pages. An organisation in two initiatives is counted twice.
  *
- * @param participants organisations of every kind, firms among them
+ * @param participants organisations of every kind, including firms
  */
 public record CommunityTotals(int initiatives, int firms, int participants, int projects, List<Money> money) {
 

@@ -9,7 +9,7 @@ import org.hito.publication.version.PageVersion;
 import org.hito.publication.version.Versions;
 import org.springframework.stereotype.Component;
 
-/** Puts together what is public of this community now. */
+/** Assembles this community's current public data. */
 @Component
 public class OwnCommunity {
 

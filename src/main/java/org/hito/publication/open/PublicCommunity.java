@@ -8,12 +8,13 @@ import org.hito.publication.page.PublicPage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A community as everybody reads it, people and programs alike: {@code src/docs/community.schema.json} states this shape.
+ * A community's public data, for both its public page and its JSON. {@code src/docs/community.schema.json} defines the
+ * format.
  *
- * @param schema name and version of the shape
- * @param on day of its latest figures, null while nothing is public
- * @param initiatives by name
- * @param ended those that operated and were closed in order, with their last page; they are in no sum
+ * @param schema the name and version of the format
+ * @param on the date of its latest metrics; null if nothing is public
+ * @param initiatives ordered by name
+ * @param ended initiatives that operated and were closed regularly, with their last page; they are not in the totals
  */
 public record PublicCommunity(
         String schema,
@@ -26,12 +27,12 @@ public record PublicCommunity(
     public static final String SCHEMA = "urn:hito:public-community:1";
 
     /**
-     * @param path of its page, below the address of the community
-     * @param digest SHA-256 of {@code page} in the spelling of RFC 8785
+     * @param path the path of its page, relative to the community's address
+     * @param digest the SHA-256 hash of {@code page} as canonical JSON (RFC 8785)
      */
     public record Told(UUID id, String path, LocalDate approvedOn, String digest, PublicPage page) {}
 
-    /** The same of an initiative that has ended. */
+    /** The last public page of an initiative that has ended. */
     public record Ended(
             UUID id, String path, LocalDate endedOn, LocalDate approvedOn, String digest, PublicPage page) {}
 

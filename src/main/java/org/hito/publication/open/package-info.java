@@ -1,4 +1,4 @@
-/** What anybody reads without signing in: the pages that are public now, and what they come to together. */
+/** The data that anyone can read without signing in: the published pages and their totals. */
 @NullMarked
 package org.hito.publication.open;
 

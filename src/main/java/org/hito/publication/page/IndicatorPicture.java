@@ -12,10 +12,10 @@ import java.util.stream.Stream;
 import org.hito.publication.page.PublicIndicator.Value;
 
 /**
- * An indicator drawn to scale, days to the right and values upwards, in a frame of 320 by 120.
+ * The coordinates of an indicator's line chart, 320 by 120, with dates on the x axis and values on the y axis.
  *
- * @param measured points of the line from the baseline over what was measured
- * @param aimed points of the line from the baseline over the targets
+ * @param measured the points of the line from the baseline through the measurements
+ * @param aimed the points of the line from the baseline through the targets
  */
 public record IndicatorPicture(String measured, String aimed, List<Dot> dots) {
 
@@ -84,7 +84,7 @@ public record IndicatorPicture(String measured, String aimed, List<Dot> dots) {
                     BOTTOM - (BOTTOM - TOP) * share(it.value().subtract(lowest).doubleValue(), height));
         }
 
-        /** Where all is one, it lies in the middle. */
+        /** If all values are equal, the point is centred. */
         private static double share(double part, double whole) {
             return whole == 0 ? 0.5 : part / whole;
         }

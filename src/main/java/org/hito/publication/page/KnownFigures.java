@@ -27,7 +27,10 @@ import org.hito.publication.page.PublicFigures.Participants;
 import org.hito.results.reading.ReadIndicators;
 import org.springframework.stereotype.Component;
 
-/** Counts what the records of an initiative say today, for whoever sees it. */
+/**
+ * Calculates the metrics for an initiative's public page from its current records. The user must be able to see the
+ * initiative.
+ */
 @Component
 public class KnownFigures {
 
@@ -69,7 +72,7 @@ public class KnownFigures {
                         .toList());
     }
 
-    /** Names of organisations that take part; people who stand for themselves are none. */
+    /** Returns the names of the participating organisations, without individuals. */
     public List<String> organisations(UUID initiative) {
         return actors.of(initiative).stream()
                 .filter(it -> it.takesPart() && it.actor().kind() != null)
@@ -90,7 +93,7 @@ public class KnownFigures {
                 Participants::new);
     }
 
-    /** An idea is no achievement: a project counts from the gate on that lets it be carried out. */
+    /** A project counts only after it passes the gate to execution, because an idea is not an achievement. */
     private static List<PublicFigures.Projects> undertaken(Collection<Project> all) {
         return counted(
                 all.stream()

@@ -10,12 +10,12 @@ import org.hito.project.register.ProjectKind;
 import org.hito.results.indicator.IndicatorSubject;
 
 /**
- * What the records of an initiative say. A list is empty where there is nothing, or where it was left out.
+ * The metrics on an initiative's public page. A list is empty if there are no data or it was left out.
  *
- * @param participants organisations that take part, by kind
- * @param projects that were approved to be carried out, by kind
- * @param money that came in, in cash and in kind, by currency
- * @param years of operation whose plan the promoter council approved, oldest first
+ * @param participants participating organisations, by kind
+ * @param projects projects approved for execution, by kind
+ * @param money contributions received in cash and in kind, by currency
+ * @param years the years of operation whose plan the promoter council approved, oldest first
  */
 public record PublicFigures(
         List<Participants> participants,
@@ -37,7 +37,7 @@ public record PublicFigures(
         return counted(participants.stream().filter(it -> it.kind() == KindGroup.FIRMS));
     }
 
-    /** All organisations that take part, firms among them. */
+    /** Returns the number of participating organisations, including firms. */
     public int taking() {
         return counted(participants.stream());
     }
@@ -46,7 +46,7 @@ public record PublicFigures(
         return projects.stream().mapToInt(Projects::count).sum();
     }
 
-    /** What the initiative achieves and how its cluster does stand apart and are never added up. */
+    /** Indicators of the initiative and of its cluster are shown separately and never added together. */
     public List<PublicIndicator> about(IndicatorSubject subject) {
         return indicators.stream().filter(it -> it.subject() == subject).toList();
     }

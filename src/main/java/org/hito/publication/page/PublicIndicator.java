@@ -13,10 +13,10 @@ import org.hito.results.reading.ReadIndicator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that is measured again and again, from the baseline that counts now.
+ * An indicator on a public page, measured from its current baseline.
  *
- * @param measured oldest first, never empty: what was not measured is no achievement
- * @param changed whether it was judged from another baseline before
+ * @param measured oldest first; never empty, because an indicator without measurements is not published
+ * @param changed whether it had another baseline before
  */
 public record PublicIndicator(
         UUID id,
@@ -29,10 +29,10 @@ public record PublicIndicator(
         List<Value> targets,
         boolean changed) {
 
-    /** @param source where it comes from, null for a target */
+    /** @param source the source of the value; null for a target */
     public record Value(BigDecimal value, LocalDate on, @Nullable String source) {}
 
-    /** Null where there is nothing to show yet. */
+    /** Returns null if the indicator has no baseline or no measurement. */
     static @Nullable PublicIndicator of(ReadIndicator read) {
         Indicator it = read.indicator();
         Series running = it.running();

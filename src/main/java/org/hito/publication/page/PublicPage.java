@@ -4,12 +4,12 @@ import java.time.LocalDate;
 import java.util.List;
 
 /**
- * What everybody reads of an initiative, as it was approved. It names organisations that agreed to it, and no person.
+ * The approved content of an initiative's public page. It names organisations that consented, and never a person.
  *
  * @param tagline the idea in one sentence, or empty
- * @param contact mail address that was chosen to be public
- * @param on day of the figures
- * @param organisations names of those whose publication was chosen
+ * @param contact the mail address chosen for publication
+ * @param on the date of the metrics
+ * @param organisations the names chosen for publication
  */
 public record PublicPage(
         String name,

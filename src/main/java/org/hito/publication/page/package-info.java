@@ -1,4 +1,4 @@
-/** What the public reads of an initiative: texts, and figures as the records have them on a day. */
+/** The content of an initiative's public page: its texts, and its metrics as of one date. */
 @NullMarked
 package org.hito.publication.page;
 

@@ -11,7 +11,10 @@ import org.hito.initiative.Initiatives;
 import org.hito.workflow.task.Notices;
 import org.springframework.stereotype.Component;
 
-/** Who approves what becomes public: the chair of the council that decides for the initiative, or an administrator where there is none. */
+/**
+ * Determines who approves a public page: the chair of the initiative's deciding council, or an administrator if there is
+ * none.
+ */
 @Component
 public class Approvers {
 
@@ -25,7 +28,7 @@ public class Approvers {
         this.people = people;
     }
 
-    /** As the inbox names them; whoever prepared the version is never among them. */
+    /** Returns the approvers as task audience keys. The person who prepared the version is never included. */
     public List<String> of(PageVersion version) {
         UUID body = initiatives.get(version.initiative()).body();
         if (body != null) {
@@ -42,7 +45,7 @@ public class Approvers {
                 .toList();
     }
 
-    /** Whether the acting person may approve it, or take it from the public. */
+    /** Whether the current user may approve or withdraw the version. */
     boolean answers(PageVersion version) {
         return holders.of(of(version)).contains(people.current().id());
     }

@@ -13,7 +13,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Somebody else than who prepared a page makes it public, or returns it with a remark. */
+/**
+ * Publishes a submitted version of a public page, or returns it with a remark. The approver is never the person who prepared
+ * it.
+ */
 @Component
 public class DecideOnPage {
 
@@ -31,7 +34,7 @@ public class DecideOnPage {
         this.clock = clock;
     }
 
-    /** It takes the place of the version that was public before. */
+    /** Publishes the version, replacing the one that was public. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void publish(UUID id) {
         PageVersion it = submitted(id);

@@ -14,7 +14,10 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Figures that the records know, as choices with their values, so that whoever leaves one out sees what it says. */
+/**
+ * Offers the available metrics as form options. Each label shows the value, so that the director sees what is published or
+ * left out.
+ */
 @Component
 class FigureChoices {
 
@@ -33,7 +36,7 @@ class FigureChoices {
         this.moments = moments;
     }
 
-    /** Those that say something; an indicator is known by its id. */
+    /** Returns an option for each metric that has data. An indicator's option value is its id. */
     List<FormOption> of(PublicFigures known) {
         List<FormOption> options = new ArrayList<>();
         if (known.taking() > 0) {
@@ -74,7 +77,7 @@ class FigureChoices {
         return all.stream().map(said).collect(Collectors.joining(", "));
     }
 
-    /** The same figures without those that were left out. */
+    /** Returns only the chosen metrics. */
     static PublicFigures chosen(PublicFigures known, Collection<String> chosen) {
         return new PublicFigures(
                 kept(known.participants(), chosen.contains(PARTICIPANTS)),

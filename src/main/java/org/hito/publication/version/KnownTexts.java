@@ -14,11 +14,11 @@ import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What an initiative has said about itself: a first public page begins with it. */
+/** Prefills the first version of a public page with texts that the initiative entered earlier. */
 @Component
 class KnownTexts {
 
-    /** What a reader takes in; whoever says more writes it anew. */
+    /** The longest text that is prefilled. A longer one must be rewritten for the page. */
     private static final int READABLE = 2000;
 
     private final List<GivenAnswers> given;

@@ -7,14 +7,14 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * One version of what an initiative tells the public.
+ * One version of an initiative's public page.
  *
  * @param number from 1 in each initiative
- * @param digest SHA-256 of the page, which history names too
- * @param answers to the form that made it
- * @param decidedBy who approved, returned or withdrew it last
+ * @param digest the SHA-256 hash of the page, which the audit log also records
+ * @param answers the form data from which it was built
+ * @param decidedBy who last approved, returned or withdrew it
  * @param remark why it was returned
- * @param endedAt when the initiative was closed in order, whose last page this is; null while it goes on
+ * @param endedAt when the initiative was closed regularly, if this is its last page; null while the initiative continues
  */
 public record PageVersion(
         UUID id,

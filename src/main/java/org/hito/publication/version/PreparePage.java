@@ -141,7 +141,7 @@ public class PreparePage implements FormCommand<Initiative, PageVersion>, Subjec
         return data;
     }
 
-    /** What was chosen before and is still there. */
+    /** Prefills the previous answers, without choices that are no longer available. */
     private ObjectNode again(ObjectNode answers, List<FormOption> figures, List<FormOption> organisations) {
         ObjectNode data = answers.deepCopy();
         keep(data, "figures", figures);

@@ -4,10 +4,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What preparing a public page asks for.
+ * The form data for preparing a public page.
  *
- * @param figures those of {@link FigureChoices} that are shown
- * @param organisations names that may be published
+ * @param figures the selected options of {@link FigureChoices}
+ * @param organisations the names that may be published
  */
 public record PreparePublicationForm(
         @Nullable String tagline,

@@ -24,7 +24,7 @@ import org.springframework.core.annotation.Order;
         notice = "publication.submitted")
 public class SubmitPage implements ButtonCommand<PageVersion, PageVersion> {
 
-    /** The version is its business key. */
+    /** The key of the approval process, whose business key is the version's id. */
     public static final String PROCESS = "page-approval";
 
     private final VersionTable table;

@@ -24,7 +24,10 @@ class VersionRecords implements RecordDeclaration {
     private static final String DECIDED_AT = "decidedAt";
     private static final String ANSWERS = "answersHash";
 
-    /** How a version stands after an entry. One that a later one has replaced was published, and no entry tells of its end. */
+    /**
+     * The status of a version after each audit event. A replaced version counts as published, because no entry records its
+     * replacement.
+     */
     private static final Map<String, VersionStatus> STANDS = Map.of(
             "publication.submitted",
             VersionStatus.TO_APPROVE,
@@ -100,7 +103,7 @@ class VersionRecords implements RecordDeclaration {
                                     AND l.status IN ('PUBLISHED', 'REPLACED', 'WITHDRAWN')) AS public) later
                                 """),
                         (event, value) -> String.valueOf(STANDS.get(event))),
-                // one that a later one has replaced was decided on again with that, which its own entries do not tell
+                // Replacing a version updates its decision time without an audit entry of its own.
                 new Comparison(
                                 "publication",
                                 STANDS.keySet(),
@@ -123,7 +126,7 @@ class VersionRecords implements RecordDeclaration {
                                 versions("SELECT id, initiative, remark AS grounds FROM publication_version"))
                         .since("grounds")
                         .alwaysEntered(),
-                // the last page of an initiative says that it was closed, right after that
+                // An initiative's last page is marked as ended right after the initiative is closed.
                 new Comparison(
                                 "publication",
                                 Set.of("operation.closed-in-order"),

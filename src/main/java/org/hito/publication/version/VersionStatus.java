@@ -1,10 +1,10 @@
 package org.hito.publication.version;
 
-/** Where a version of a public page stands. */
+/** The status of a version of a public page. */
 public enum VersionStatus {
-    /** Its director still changes it. */
+    /** The director can still change it. */
     PREPARED,
-    /** Somebody else reads it before everybody does. */
+    /** Submitted for approval by another person. */
     TO_APPROVE,
     PUBLISHED,
     RETURNED,
@@ -12,7 +12,7 @@ public enum VersionStatus {
     REPLACED,
     WITHDRAWN;
 
-    /** Whether it is on its way to the public. */
+    /** Whether it is being prepared or awaits approval. */
     public boolean open() {
         return this == PREPARED || this == TO_APPROVE;
     }

@@ -19,7 +19,7 @@ import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The versions as they are stored. */
+/** SQL access to the versions of public pages. */
 @Component
 class VersionTable {
 
@@ -63,8 +63,8 @@ class VersionTable {
     }
 
     /**
-     * All that are public now, by name of the initiative; those of initiatives that ended among them. Sums need every one, and a page never
-     * changes: they are read anew only when other ones are public.
+     * Returns all published versions by initiative name, including those of ended initiatives. The totals need them all and
+     * a version never changes, so they are cached until the set of published versions changes.
      */
     List<PageVersion> published() {
         return ReadOnce.read(new Published(), () -> {
@@ -83,7 +83,7 @@ class VersionTable {
 
     private record Published() {}
 
-    /** All that can change of a version while it is public. */
+    /** A published version's id and the only field that can still change. */
     private record Standing(UUID id, @Nullable Instant endedAt) {
 
         static Standing of(PageVersion it) {
@@ -99,12 +99,12 @@ class VersionTable {
                 .optional();
     }
 
-    /** Whoever changes versions of an initiative does so alone. */
+    /** Locks the initiative, so that only one request at a time changes its versions. */
     void lock(UUID initiative) {
         locks.lock(initiative);
     }
 
-    /** In the place of the one that is still being prepared, if there is one. */
+    /** Stores a new draft, replacing the existing one if any. */
     PageVersion prepare(UUID initiative, PublicPage page, ObjectNode answers, UUID by, Instant at) {
         String text = CanonicalJson.of(json.valueToTree(page));
         UUID id = UUID.randomUUID();
@@ -134,7 +134,7 @@ class VersionTable {
                 .update();
     }
 
-    /** @param by null where it is no decision of a person */
+    /** @param by null if no person decided the change */
     void turn(UUID id, VersionStatus status, @Nullable UUID by, Instant at, @Nullable String remark) {
         jdbc.sql(
                         """

@@ -7,7 +7,7 @@ import org.hito.audit.TrailEntry;
 import org.hito.platform.Sha256;
 import org.springframework.stereotype.Component;
 
-/** What becomes of a version, in the history of its initiative, each time with the digest of the page. */
+/** Writes the status changes of a public page's version to the initiative's audit log, each with the page's hash. */
 @Component
 class VersionTrail {
 

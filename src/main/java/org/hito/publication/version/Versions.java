@@ -13,8 +13,8 @@ import org.hito.platform.past.Past;
 import org.springframework.stereotype.Component;
 
 /**
- * Versions of public pages, for whoever sees the initiative. Administrators know its name only: they read what is public, and what
- * waits for them where there is no chair.
+ * Loads the versions of public pages for users who may see the initiative. Administrators see only an initiative's name, so
+ * they get just the published versions and those that await their approval because there is no chair.
  */
 @Component
 public class Versions {
@@ -41,7 +41,7 @@ public class Versions {
         this.people = people;
     }
 
-    /** The initiative, if the acting person may read something of what it tells or is about to. */
+    /** Returns the initiative if the current user may read any version of its public page. */
     public Initiative readable(UUID id) {
         Initiative initiative = initiatives.get(id);
         if (!access.seesMoreThanName(initiative) && told(id).isEmpty()) {
@@ -71,17 +71,17 @@ public class Versions {
                 .orElseThrow(() -> new NotFound(VersionTable.NOT_FOUND)));
     }
 
-    /** For whoever got a task about it. */
+    /** Loads a version for a user who has a task about it, without an access check. */
     public PageVersion ofTask(UUID id) {
         return table.get(id);
     }
 
-    /** What everybody reads of the initiatives that go on, by their name. */
+    /** Returns the published pages of the initiatives that have not ended, by name. */
     public List<PageVersion> published() {
         return table.published().stream().filter(it -> it.endedAt() == null).toList();
     }
 
-    /** The last page of each that was closed in order, by their name. */
+    /** Returns the last page of each regularly closed initiative, by name. */
     public List<PageVersion> ended() {
         return table.published().stream().filter(it -> it.endedAt() != null).toList();
     }

@@ -1,4 +1,4 @@
-/** Versions of a public page: prepared by the director, approved by somebody else, public until replaced or withdrawn. */
+/** Versions of a public page: prepared by the director, approved by another person, and public until replaced or withdrawn. */
 @NamedInterface("version")
 @NullMarked
 package org.hito.publication.version;

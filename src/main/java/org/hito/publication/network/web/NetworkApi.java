@@ -15,7 +15,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The other communities of the network by API. */
+/** The REST endpoint that lists the other communities in the network. */
 @RestController
 @RequestMapping("/api/communities")
 class NetworkApi implements ApiView<Neighbour, NetworkApi.CommunityJson> {
@@ -27,10 +27,10 @@ class NetworkApi implements ApiView<Neighbour, NetworkApi.CommunityJson> {
     }
 
     /**
-     * @param address of its data
-     * @param told what it told last, null while it never answered
-     * @param toldAt when that was
-     * @param answers whether it did the last time that it was asked
+     * @param address the URL of its data
+     * @param told its last fetched data; null if it never responded
+     * @param toldAt when those data were fetched
+     * @param answers whether the last request succeeded
      */
     record CommunityJson(
             UUID id, String address, @Nullable ToldByCommunity told, @Nullable Instant toldAt, boolean answers) {

@@ -27,7 +27,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** Communities side by side, and their addresses for administrators. */
+/** The page that compares communities side by side. Administrators also manage their addresses there. */
 @Controller
 @RequestMapping("/communities")
 class NetworkPages {
@@ -64,12 +64,12 @@ class NetworkPages {
         return "publication/communities";
     }
 
-    /** What the longest bar stands for; never nothing, which no bar is a part of. */
+    /** Returns the value of the longest bar. It is at least 1, because the bars are scaled by it. */
     private static int most(List<ToldByCommunity> told, ToIntFunction<ToldByCommunity> figure) {
         return Math.max(1, told.stream().mapToInt(figure).max().orElse(1));
     }
 
-    /** What was typed stays where it cannot be read. */
+    /** If the address is rejected, the form keeps the entered text. */
     @PostMapping
     String name(
             @RequestParam(required = false) @Nullable String address,

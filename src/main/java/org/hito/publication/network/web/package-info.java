@@ -1,4 +1,4 @@
-/** The page and the endpoints of the network. */
+/** The page and REST endpoint for the network of communities. */
 @NullMarked
 package org.hito.publication.network.web;
 

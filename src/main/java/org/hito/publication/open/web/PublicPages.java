@@ -26,12 +26,15 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** What anybody reads without signing in. It knows nobody: no session is made and no cookie set, so everybody gets the same. */
+/**
+ * Serves the public pages, which need no sign-in. It creates no session and sets no cookie, so all visitors get the same
+ * response.
+ */
 @Controller
 @RequestMapping("/public")
 class PublicPages {
 
-    /** Long enough for many readers at once, short enough for a page that was withdrawn. */
+    /** Long enough to absorb many readers at once, and short enough that a withdrawn page disappears soon. */
     private static final CacheControl SHORTLY =
             CacheControl.maxAge(Duration.ofMinutes(1)).cachePublic().mustRevalidate();
 
@@ -43,7 +46,7 @@ class PublicPages {
         this.versions = versions;
     }
 
-    /** Links keep the language that was asked for by address; there is no cookie to remember it. */
+    /** Links repeat the language parameter, because there is no cookie to remember it. */
     @ModelAttribute("spoken")
     String spoken(@RequestParam(required = false) @Nullable String lang) {
         return "es".equals(lang) || "en".equals(lang) ? "?lang=" + lang : "";
@@ -84,7 +87,7 @@ class PublicPages {
                 .body(community.now());
     }
 
-    /** The shape of the data, word for word as the documentation has it. */
+    /** Serves the JSON Schema, identical to the one in the documentation. */
     @GetMapping("/community.schema.json")
     ResponseEntity<Resource> schema() {
         return ResponseEntity.ok()

@@ -9,13 +9,13 @@ import org.hito.publication.open.PublicCommunity.Told;
 import org.jspecify.annotations.Nullable;
 
 /**
- * As many initiatives of a community as one page shows: first those that go on, then those that have ended.
+ * One page of the public list of initiatives: active ones first, then ended ones.
  *
- * @param next the one with which the following page begins, null on the last
+ * @param next the first initiative of the next page; null on the last page
  */
 record Sheet(List<Told> initiatives, List<Ended> ended, @Nullable UUID next) {
 
-    /** @param from the first one; the list begins anew where it is public no more, or none is named */
+    /** @param from the first initiative to show; if it is null or no longer public, the list starts from the beginning */
     static Sheet of(PublicCommunity community, @Nullable UUID from, int most) {
         List<UUID> all = Stream.concat(
                         community.initiatives().stream().map(Told::id),

@@ -5,14 +5,14 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.web.filter.ShallowEtagHeaderFilter;
 
-/** Whoever has a public page already is told that it has not changed, and is sent nothing else. */
+/** Adds ETags to the public pages, so that a client with a current copy gets 304 Not Modified. */
 @Configuration(proxyBeanMethods = false)
 class UnchangedPages {
 
     @Bean
     FilterRegistrationBean<ShallowEtagHeaderFilter> publicEtags() {
         ShallowEtagHeaderFilter tags = new ShallowEtagHeaderFilter();
-        // with a strong one the server would not compress
+        // The server would not compress a response with a strong ETag.
         tags.setWriteWeakETag(true);
         FilterRegistrationBean<ShallowEtagHeaderFilter> filter = new FilterRegistrationBean<>(tags);
         filter.addUrlPatterns("/public", "/public/*");

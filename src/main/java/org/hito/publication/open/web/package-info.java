@@ -1,4 +1,4 @@
-/** The doors that need no signing in. */
+/** The public endpoints, which need no sign-in. */
 @NullMarked
 package org.hito.publication.open.web;
 

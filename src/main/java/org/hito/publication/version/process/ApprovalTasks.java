@@ -18,7 +18,10 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Whom a page waits for, until when (ours), and where that person reads it. */
+/**
+ * Defines the audience and due date of the task that approves a public page, and links the task to the preview. The deadline
+ * is Hito's own choice.
+ */
 @Component
 class ApprovalTasks implements TaskScopes, TaskAside {
 

@@ -7,7 +7,7 @@ import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 
-/** Somebody else decides whether a page becomes public. */
+/** Handles the approver's decision to publish or return a public page. */
 @Component
 class ApprovePublicationHandler implements FormHandler<ApprovePublicationForm> {
 

@@ -19,7 +19,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Versions of a public page by API. Approving one is a task. */
+/** The REST endpoints that read the versions of a public page. Approval is done through a task. */
 @RestController
 @RequestMapping("/api/initiatives/{id}/publications")
 class VersionApi implements ApiView<PageVersion, VersionApi.PublicationJson> {
@@ -33,10 +33,10 @@ class VersionApi implements ApiView<PageVersion, VersionApi.PublicationJson> {
     }
 
     /**
-     * @param page what everybody reads once it is public
-     * @param digest SHA-256 of {@code page} in the spelling of RFC 8785
+     * @param page the content that becomes public
+     * @param digest the SHA-256 hash of {@code page} as canonical JSON (RFC 8785)
      * @param remark why it was returned, or null
-     * @param may what the reader may do about it now: submit, withdraw
+     * @param may the commands that the user may run now: submit, withdraw
      */
     record PublicationJson(
             int number,

@@ -49,7 +49,7 @@ class VersionPages {
         return "publication/versions";
     }
 
-    /** The page as everybody would read it, with what can be done about it above. */
+    /** Previews the public page, with the available commands above it. */
     @GetMapping("/{number}")
     String version(@PathVariable String id, @PathVariable String number, Model model) {
         PageVersion it = versions.of(Ids.ofInitiative(id), number(number));
