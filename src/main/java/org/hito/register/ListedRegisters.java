@@ -7,7 +7,7 @@ import org.hito.platform.list.ListedRecords;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Tells the lists which of their records can be corrected and annulled. Only the team and auditors get the links. */
+/** Reports to list pages which of their records can be corrected and annulled. Only the team and auditors get the links. */
 @Component
 class ListedRegisters implements ListedRecords {
 
