@@ -24,7 +24,10 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Puts a request to the council, with a frozen copy of its answers. The requester and the directors do not vote. */
+/**
+ * Submits a request to the council for a vote, with a frozen copy of its answers. The requester and the directors do not
+ * vote.
+ */
 @Component
 public class PutRequest implements ComposedTitles {
 

@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param type the id of the process
  * @param definition the version of the process; a request is never migrated
- * @param name of the process, as the model words it
+ * @param name the name of the process in the model
  * @param subject the beginning of the first text in the start form, or else the name
- * @param outcome the name of the end event, as the model words it
+ * @param outcome the name of the end event in the model
  * @param grounds why it was cancelled; null if its initiative was closed
  */
 public record Request(

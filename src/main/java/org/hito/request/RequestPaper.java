@@ -4,10 +4,10 @@ import java.time.Instant;
 import java.util.UUID;
 
 /**
- * The answers of a request as they were put to the council.
+ * The frozen answers of a request, as submitted to the council.
  *
- * @param number counts the votes on one request, from 1
- * @param content the JSON text whose hash the council's item names
+ * @param number the sequence number of the vote on this request, from 1
+ * @param content the JSON text whose hash the council's matter records
  */
 record RequestPaper(UUID request, int number, UUID item, String content, Instant at) {
 

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Where a request is in its diagram, and whom it waits for. */
+/** Finds a request's current step in its diagram, and the people whom it waits for. */
 @Component
 public class RequestProgress {
 

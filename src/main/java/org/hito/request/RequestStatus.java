@@ -1,6 +1,6 @@
 package org.hito.request;
 
-/** Where a request is in its life. */
+/** The status of a request. */
 public enum RequestStatus {
     OPEN,
     ENDED,

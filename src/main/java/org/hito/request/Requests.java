@@ -12,7 +12,7 @@ import org.hito.platform.past.Past;
 import org.hito.workflow.task.MyTasks;
 import org.springframework.stereotype.Component;
 
-/** Loads requests for the current user. For anybody who may not read a request, it does not exist. */
+/** Loads requests for the current user. A request that the user may not read is reported as not found. */
 @Component
 public class Requests implements SubjectLoader<Request> {
 

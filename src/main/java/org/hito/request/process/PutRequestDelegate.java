@@ -9,7 +9,7 @@ import org.hito.workflow.engine.Models;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Asks the council the question that the calling request has drawn: the name of its call activity. */
+/** Submits the calling request to the council. The question is the name of the call activity in the request's model. */
 @Component
 class PutRequestDelegate implements JavaDelegate {
 
