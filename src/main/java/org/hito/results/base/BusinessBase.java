@@ -12,7 +12,8 @@ import org.hito.spreadsheet.mapping.ImportWarning;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The business base by one extract, with today's participants. The numbers are null until an extract is loaded.
+ * A cluster's business base (all its firms) according to one extract of the mercantile register, compared with today's
+ * participants. The numbers are null until an extract is loaded.
  *
  * @param participating the participants that are in the base
  * @param participants all participating firms

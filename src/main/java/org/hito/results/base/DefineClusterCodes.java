@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.node.JsonNodeFactory;
 
-/** Names the codes and chambers by which the next extracts are counted. */
+/** Sets the activity codes and chambers by which later extracts of the mercantile register are counted. */
 @CommandRoute(
         name = "define-cluster-codes",
         summary = "Name the CIIU codes and the chambers of a cluster",

@@ -13,7 +13,7 @@ import org.hito.spreadsheet.mapping.Question;
 import org.hito.spreadsheet.mapping.Remark;
 import org.jspecify.annotations.Nullable;
 
-/** Chooses the column of each field, and asks if several have different values. */
+/** Chooses the extract's column for each field, and asks the user if several candidates have different values. */
 final class ExtractColumns {
 
     static final String KEY = "columnFor.";

@@ -4,7 +4,7 @@ import java.time.LocalDate;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** An extract that has been read but not counted yet. Whoever holds it must close it. */
+/** An extract that has been read but not counted yet. The caller must close it. */
 record UploadedExtract(
         UUID id,
         UUID initiative,

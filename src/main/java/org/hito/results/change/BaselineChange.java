@@ -7,10 +7,10 @@ import org.hito.results.indicator.Baseline;
 import org.hito.results.indicator.Target;
 
 /**
- * Another baseline that was proposed.
+ * A proposal to replace an indicator's baseline.
  *
- * @param targets of the series that it begins
- * @param item with which the council was asked
+ * @param targets the targets of the new series that it starts
+ * @param item the matter put to the council
  */
 public record BaselineChange(
         UUID id, UUID indicator, Baseline baseline, List<Target> targets, String grounds, UUID item, Status status) {
@@ -21,7 +21,7 @@ public record BaselineChange(
         REFUSED
     }
 
-    /** Its targets as entries tell them. */
+    /** Returns the targets as audit data. */
     List<Map<String, Object>> toldTargets() {
         return targets.stream()
                 .map(it -> Map.<String, Object>of(

@@ -9,7 +9,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Proposals as they are on record. Who sees an indicator may know of them. */
+/** Stores proposed baseline changes. Anyone who may see the indicator may read them. */
 @Component
 public class BaselineChanges {
 
@@ -24,7 +24,7 @@ public class BaselineChanges {
         this.json = json;
     }
 
-    /** The one that the council has before it; it has none any more once the initiative is over. */
+    /** Returns the proposal that awaits the council's decision; empty once the initiative is closed. */
     public Optional<BaselineChange> pending(UUID indicator) {
         return jdbc.sql(
                         SELECT

@@ -21,7 +21,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Does what the council said of another baseline. */
+/** Applies the council's decision on a proposed baseline change. */
 @Component
 class BaselineDecided implements Recallable {
 
@@ -50,14 +50,14 @@ class BaselineDecided implements Recallable {
         }
     }
 
-    /** What an item, or one that it supersedes, asked: the last word of the body counts. */
+    /** Finds the proposal of this matter or of one that it supersedes, because the council's latest decision counts. */
     private Optional<BaselineChange> asked(UUID item) {
         return changes.ofItem(item).or(() -> Optional.ofNullable(
                         successions.of(List.of(item)).earlier().get(item))
                 .flatMap(it -> asked(it.item())));
     }
 
-    /** A series that has begun goes on, whatever is said later: another one takes another proposal. */
+    /** An adopted baseline is not undone by a later decision. Changing it takes a new proposal. */
     private void decide(BaselineChange seen, Outcome outcome) {
         Indicator indicator = indicators.locked(seen.indicator());
         boolean adopted = outcome == Outcome.APPROVED || outcome == Outcome.APPROVED_WITH_CONDITIONS;

@@ -20,7 +20,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** What the council reads before it decides on another baseline. */
+/** Composes the question that the council reads before it votes on a baseline change. */
 @Component
 class BaselineQuestion implements ComposedTitles {
 

@@ -128,7 +128,7 @@ public class ChangeBaseline implements FormCommand<Indicator, None> {
         return None.NONE;
     }
 
-    /** Series follow one another, and nothing is measured before it happens. */
+    /** The new baseline's date must follow the current one's and must not be in the future. */
     private List<FieldError> wrong(Indicator indicator, Answers answers) {
         List<FieldError> errors = new ArrayList<>(answers.notAhead("baselineDate", calendar));
         answers.day("baselineDate").ifPresent(it -> errors.addAll(TargetDays.after(it, answers)));

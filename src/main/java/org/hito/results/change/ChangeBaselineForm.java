@@ -6,7 +6,7 @@ import java.util.List;
 import org.hito.results.indicator.Baseline;
 import org.hito.results.indicator.Target;
 
-/** What proposing another baseline asks for. */
+/** The form data for proposing a new baseline. */
 public record ChangeBaselineForm(
         BigDecimal baseline, LocalDate baselineDate, String baselineSource, String grounds, List<Target> targets) {
 

@@ -18,7 +18,10 @@ import org.hito.results.indicator.Indicator;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Keeps the changes of indicators that were put to the council. They are read from the audit log, so nobody can alter one unnoticed. */
+/**
+ * Loads the indicator changes that were submitted to the council. They are read from the audit log, so they cannot be
+ * altered unnoticed.
+ */
 @Component
 public class IndicatorChanges {
 

@@ -19,7 +19,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** What the council reads before it decides on the correction or the annulment of an indicator. */
+/** Composes the question that the council reads before it votes on correcting or annulling an indicator. */
 @Component
 class IndicatorQuestion implements ComposedTitles {
 

@@ -16,7 +16,7 @@ import org.hito.results.measurement.FirmValues;
 import org.hito.results.measurement.Measurements;
 import org.springframework.stereotype.Component;
 
-/** Annuls imported indicators. One stays if it has measurements or targets that the import did not bring. */
+/** Annuls imported indicators, except those with measurements or targets that did not come from the import. */
 @Component
 class IndicatorReversal implements ImportReversal {
 

@@ -1,4 +1,4 @@
-/** Another baseline for an indicator: proposed by its team, decided by the council. */
+/** Changing an indicator's baseline: the team proposes it and the council decides. */
 @NamedInterface("change")
 @NullMarked
 package org.hito.results.change;

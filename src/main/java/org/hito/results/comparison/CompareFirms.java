@@ -25,8 +25,8 @@ import org.hito.results.measurement.FirmValues;
 import org.springframework.stereotype.Component;
 
 /**
- * Compares the firms that took part in an initiative with the others of which the same was measured, for whoever sees the initiative.
- * One that took part and had left by the end of the year belongs to neither.
+ * Compares an initiative's participating firms with other firms measured on the same indicators. The user must be able to
+ * see the initiative. A firm that had left by the end of the year is in neither group.
  */
 @Component
 public class CompareFirms {
@@ -45,12 +45,12 @@ public class CompareFirms {
         this.calendar = calendar;
     }
 
-    /** Years of which there are values of firms, newest first. */
+    /** Returns the years that have per-firm values, newest first. */
     public List<Integer> years(UUID initiative) {
         return indicators.of(initiative).isEmpty() ? List.of() : values.years(initiative);
     }
 
-    /** Each indicator of which there are values of firms in that year. */
+    /** Returns a comparison for each indicator that has per-firm values in the year. */
     public List<ComparedFirms> of(UUID initiative, int year) {
         List<Indicator> known = indicators.of(initiative);
         Map<UUID, List<FirmValue>> measured = values.last(initiative, first(year), last(year)).stream()
@@ -98,7 +98,10 @@ public class CompareFirms {
         return (left || it.takesPart()) && !calendar.dayOf(since).isAfter(day);
     }
 
-    /** Nobody decides that firms leave an initiative that is over: they took part until its last day. */
+    /**
+     * Whether the firm had left by that day. Firms removed automatically when the initiative ended count as participants
+     * until its last day.
+     */
     private boolean gone(Enrolment it, LocalDate day) {
         return it.status() == EnrolmentStatus.LEFT
                 && it.decidedBy() != null

@@ -3,13 +3,13 @@ package org.hito.results.comparison;
 import org.hito.results.indicator.Indicator;
 
 /**
- * An indicator in firms that took part and in those that did not.
+ * One indicator compared between participating and other firms.
  *
- * @param missing how many of those that took part have no value in that year
+ * @param missing how many participating firms have no value in that year
  */
 public record ComparedFirms(Indicator indicator, FirmGroup tookPart, FirmGroup others, int missing) {
 
-    /** That of the indicator. */
+    /** Returns the indicator's name. */
     public String name() {
         return indicator.name();
     }

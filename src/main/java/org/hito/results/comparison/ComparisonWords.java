@@ -7,7 +7,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** What a comparison of firms says, in a sentence, and how far it can be trusted. */
+/** Describes a comparison of firms and its reliability in localised sentences. */
 @Component
 public class ComparisonWords {
 
@@ -17,7 +17,7 @@ public class ComparisonWords {
         this.messages = messages;
     }
 
-    /** Without the name of the indicator. */
+    /** Returns the sentence that compares the two medians, without the indicator's name. */
     public String said(ComparedFirms it) {
         return it.reach() == Reach.NONE
                 ? text("results.comparison.none")

@@ -5,15 +5,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was measured in a group of firms. A median of few would tell what a single one has.
+ * The median of an indicator in a group of firms. It is withheld for small groups, where it could reveal one firm's value.
  *
- * @param firms of which there is a value
- * @param median null where there are too few
- * @param change since the year before in per cent, the median of those that have both years; null where there are too few
+ * @param firms the number of firms with a value
+ * @param median null if there are too few firms
+ * @param change the median percentage change since the previous year, over the firms with both values; null if there are too
+ *     few
  */
 public record FirmGroup(int firms, @Nullable BigDecimal median, @Nullable BigDecimal change) {
 
-    /** With fewer firms a group says nothing of itself. */
+    /** The smallest group whose median is shown. */
     static final int FEWEST = 5;
 
     static FirmGroup of(List<BigDecimal> values, List<BigDecimal> changes) {

@@ -1,6 +1,6 @@
 package org.hito.results.comparison;
 
-/** How far a comparison of firms goes. It never says why they differ: those that take part chose to. */
+/** How reliable a comparison of firms is. It never shows a cause, because participants select themselves. */
 public enum Reach {
     /** Both groups are large, and few values are missing. */
     FAIR,
@@ -10,7 +10,7 @@ public enum Reach {
 
     private static final int MANY = 30;
 
-    /** @param missing how many of those that took part have no value */
+    /** @param missing how many participating firms have no value */
     static Reach of(FirmGroup tookPart, FirmGroup others, int missing) {
         if (!tookPart.told() || !others.told()) {
             return NONE;

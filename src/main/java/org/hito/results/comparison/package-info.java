@@ -1,4 +1,4 @@
-/** Firms that took part in an initiative beside those that did not, as medians of groups, and how far that can be trusted. */
+/** Compares the medians of participating and other firms, and rates the reliability of the comparison. */
 @NamedInterface("comparison")
 @NullMarked
 package org.hito.results.comparison;

@@ -3,7 +3,7 @@ package org.hito.results.design;
 import org.hito.results.indicator.ResultLevel;
 import org.jspecify.annotations.Nullable;
 
-/** What is evaluated of the initiative and, apart, of its cluster. */
+/** The form data of an evaluation design, with separate parts for the initiative and its cluster. */
 public record DesignEvaluationForm(
         String initiativeWhat,
         String initiativeCriteria,

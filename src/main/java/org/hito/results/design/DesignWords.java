@@ -7,7 +7,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** A design as lines of text, where it stands before an evaluation. */
+/** Formats an evaluation design as lines of text, for display before an evaluation. */
 @Component
 public class DesignWords {
 

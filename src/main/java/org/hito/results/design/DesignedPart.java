@@ -4,12 +4,12 @@ import org.hito.results.indicator.ResultLevel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How one of the two is evaluated, the initiative or its cluster.
+ * The part of an evaluation design for either the initiative or its cluster.
  *
- * @param what is evaluated
- * @param baseline with what it is compared
- * @param level up to which results are looked for
- * @param unintended what may come of it that nobody wanted, and is looked for as well
+ * @param what the subject of the evaluation
+ * @param baseline what it is compared with
+ * @param level the furthest level of results that is examined
+ * @param unintended possible side effects that are examined too
  */
 public record DesignedPart(
         String what, String criteria, String baseline, ResultLevel level, @Nullable String unintended) {}

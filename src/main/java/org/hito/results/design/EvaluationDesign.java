@@ -5,11 +5,11 @@ import java.util.UUID;
 import org.hito.results.indicator.IndicatorSubject;
 
 /**
- * The design of an evaluation as it stood from one time on.
+ * One version of an initiative's evaluation design.
  *
- * @param version from 1 on; the highest one counts
- * @param own of the initiative itself
- * @param person who wrote it so
+ * @param version from 1; the highest is current
+ * @param own the part for the initiative itself
+ * @param person the author of this version
  */
 public record EvaluationDesign(
         UUID initiative, int version, DesignedPart own, DesignedPart cluster, UUID person, Instant at) {

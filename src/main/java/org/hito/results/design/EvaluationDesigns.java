@@ -12,7 +12,10 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Designs by initiative, for whoever sees it; what was written once stays. */
+/**
+ * Stores the versions of each initiative's evaluation design. A version is never changed, and anyone who may see the
+ * initiative may read it.
+ */
 @Component
 public class EvaluationDesigns {
 
@@ -26,7 +29,7 @@ public class EvaluationDesigns {
         this.json = json;
     }
 
-    /** Every version, the last one first. */
+    /** Returns all versions, newest first. */
     public List<EvaluationDesign> versions(UUID initiative) {
         return jdbc.sql("SELECT * FROM results_design WHERE initiative = ? ORDER BY version DESC")
                 .param(initiative)
@@ -38,7 +41,7 @@ public class EvaluationDesigns {
         return versions(initiative).stream().findFirst();
     }
 
-    /** As it stood then; where it was written later, the first one. */
+    /** Returns the version in force at that time, or the first version if none existed yet. */
     public Optional<EvaluationDesign> at(UUID initiative, Instant when) {
         List<EvaluationDesign> versions = versions(initiative);
         return versions.stream()
@@ -47,7 +50,7 @@ public class EvaluationDesigns {
                 .or(() -> versions.stream().reduce((later, earlier) -> earlier));
     }
 
-    /** Of two who change the same version one is told that it has moved on. */
+    /** If two users change the same version, the second gets a conflict error. */
     void add(EvaluationDesign it) {
         try {
             jdbc.sql(

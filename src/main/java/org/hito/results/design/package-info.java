@@ -1,4 +1,7 @@
-/** What is evaluated, by which criteria, against which baseline and up to which level (Q17), before anything is measured. */
+/**
+ * The evaluation design, written before anything is measured: what is evaluated, by which criteria, against which baseline
+ * and up to which level (Q17).
+ */
 @NamedInterface("design")
 @NullMarked
 package org.hito.results.design;

@@ -24,7 +24,7 @@ final class DividingColumns {
             }
             all.add(column);
             int divided = distinctRows(sheet, all);
-            // a remark that tells a few corrections apart does not divide the series
+            // A remark column that distinguishes only a few corrections does not divide the series.
             if (3 * divided >= 4 * rows) {
                 rows = divided;
             } else {

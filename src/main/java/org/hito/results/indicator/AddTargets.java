@@ -59,7 +59,10 @@ public class AddTargets implements FormCommand<Indicator, None> {
         return None.NONE;
     }
 
-    /** Nobody sets afterwards what should have been reached: targets are for days still to come. */
+    /**
+     * Returns the date after which new targets must fall: today or the last target's date. Targets cannot be set for the
+     * past.
+     */
     private LocalDate last(Indicator indicator) {
         LocalDate today = calendar.today();
         return indicator.running().targets().stream()

@@ -2,5 +2,5 @@ package org.hito.results.indicator;
 
 import java.util.List;
 
-/** What setting more targets asks for. */
+/** The form data for adding targets to an indicator. */
 public record AddTargetsForm(List<Target> targets) {}

@@ -19,7 +19,10 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** An initiative that begins to operate measures what its phase IV scheduled; so do those that operated before there were indicators. */
+/**
+ * Creates the indicators planned in phase IV when an initiative starts operating. At startup it does the same for
+ * initiatives that began operating before Hito had indicators.
+ */
 @Component
 class AdoptScheduled {
 
@@ -76,7 +79,7 @@ class AdoptScheduled {
         adopt(event.initiative());
     }
 
-    /** What it measures already, because it had begun to operate before, is not measured twice. */
+    /** Skips indicators that already exist because the initiative operated before. */
     private void adopt(UUID initiative) {
         Set<String> measured =
                 table.of(List.of(initiative)).stream().map(Indicator::name).collect(Collectors.toSet());

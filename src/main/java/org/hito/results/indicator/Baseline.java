@@ -3,5 +3,5 @@ package org.hito.results.indicator;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 
-/** The value from which a series is judged, frozen with its day and where it comes from. */
+/** The frozen starting value of a series of measurements, with its date and source. */
 public record Baseline(BigDecimal value, LocalDate on, String source) {}

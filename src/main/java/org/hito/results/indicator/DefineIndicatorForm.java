@@ -6,10 +6,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What defining an indicator asks for.
+ * The form data for defining an indicator.
  *
- * @param responsible username
- * @param known YES if there is a baseline already
+ * @param responsible a username
+ * @param known YES if the baseline is already known
  */
 public record DefineIndicatorForm(
         IndicatorSubject subject,

@@ -1,6 +1,6 @@
 package org.hito.results.indicator;
 
-/** Which way is better. */
+/** Whether higher or lower values of an indicator are better. */
 public enum Direction {
     UP,
     DOWN

@@ -3,7 +3,7 @@ package org.hito.results.indicator;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 
-/** What freezing a baseline asks for. */
+/** The form data for setting an indicator's first baseline. */
 public record FreezeBaselineForm(BigDecimal baseline, LocalDate baselineDate, String baselineSource) {
 
     Baseline read() {

@@ -8,11 +8,11 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that is measured again and again.
+ * A quantity of an initiative or its cluster that is measured regularly.
  *
  * @param source where its values come from
- * @param responsible person of the team who sees to it that it is measured
- * @param series oldest first, never empty; the last one runs
+ * @param responsible the team member responsible for measuring it
+ * @param series oldest first, never empty; the last is the current one
  */
 public record Indicator(
         UUID id,
@@ -40,16 +40,16 @@ public record Indicator(
         return running().baseline();
     }
 
-    /** Since when the running series is to be measured, whatever day its baseline is of. */
+    /** Returns when measuring of the current series began, regardless of its baseline's date. */
     public Instant followedSince() {
         return Objects.requireNonNullElse(running().begunAt(), definedAt);
     }
 
     /**
-     * When the next measurement is expected. Nobody is late with what there was no series for.
+     * Returns the date on which the next measurement is due. Time before the series began does not count.
      *
-     * @param measured day of the last one of the running series, or null
-     * @param followed day since which that series is to be measured
+     * @param measured the date of the current series' last measurement, or null
+     * @param followed the date on which measuring of that series began
      */
     public LocalDate due(@Nullable LocalDate measured, LocalDate followed) {
         Baseline baseline = baseline();
@@ -59,7 +59,7 @@ public record Indicator(
         return frequency.after(since);
     }
 
-    /** Whether a value of that day is history, which affects neither the reading nor the date of the next measurement. */
+    /** Whether a value of that date is historical, so that it affects neither the indicator's status nor the next due date. */
     public boolean precedesBaseline(LocalDate day) {
         Baseline baseline = baseline();
         return baseline != null && day.isBefore(baseline.on());

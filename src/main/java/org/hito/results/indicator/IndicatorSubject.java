@@ -1,6 +1,6 @@
 package org.hito.results.indicator;
 
-/** What is evaluated; the two are never mixed (Q17). */
+/** Whether an indicator measures the initiative or its cluster. The two are never mixed (Q17). */
 public enum IndicatorSubject {
     INITIATIVE,
     CLUSTER

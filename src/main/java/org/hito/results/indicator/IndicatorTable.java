@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Rows of indicators with their series and targets. */
+/** SQL access to indicators with their series and targets. */
 @Component
 class IndicatorTable {
 
@@ -36,7 +36,7 @@ class IndicatorTable {
         this.schedule = schedule;
     }
 
-    /** Those of initiatives themselves first, each by name. */
+    /** Returns the initiative indicators before the cluster indicators, each ordered by name. */
     List<Indicator> of(Collection<UUID> initiatives) {
         return jdbc.sql(
                         SELECT
@@ -69,7 +69,7 @@ class IndicatorTable {
 
     private record One(UUID id) {}
 
-    /** The same while nobody else changes it or measures. */
+    /** Locks and loads the indicator, which blocks concurrent changes and measurements. */
     Optional<Indicator> locked(UUID id) {
         jdbc.sql("SELECT id FROM results_indicator WHERE id = ? FOR UPDATE")
                 .param(id)
@@ -121,7 +121,7 @@ class IndicatorTable {
         aim(indicator, series.number(), 0, series.targets());
     }
 
-    /** @param from position of the first */
+    /** @param from the position of the first new target */
     void aim(UUID indicator, int series, int from, List<Target> targets) {
         int position = from;
         for (Target target : targets) {
@@ -149,7 +149,7 @@ class IndicatorTable {
         schedule.refresh(indicator);
     }
 
-    /** Operating initiatives of which nothing is measured. */
+    /** Returns the operating initiatives that have no indicators. */
     List<UUID> unmeasured() {
         return jdbc.sql(
                         """

@@ -10,7 +10,7 @@ import org.hito.audit.TrailEntry;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** What happens to indicators, in the history of their initiative. */
+/** Writes changes to indicators to their initiative's audit log. */
 @Component
 class IndicatorTrail {
 
@@ -35,7 +35,7 @@ class IndicatorTrail {
                 .with("allTargets", said(it.running().targets())));
     }
 
-    /** @param targets beside those that it had */
+    /** @param targets the added targets */
     void aimed(Indicator it, List<Target> targets) {
         List<Map<String, Object>> all = new ArrayList<>(said(it.running().targets()));
         all.addAll(said(targets));

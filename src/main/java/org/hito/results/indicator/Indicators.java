@@ -16,7 +16,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** The indicators of the initiatives that the acting person sees. */
+/** Loads and changes indicators. Unless a method says otherwise, the current user must be able to see the initiative. */
 @Component
 public class Indicators {
 
@@ -36,19 +36,19 @@ public class Indicators {
         this.past = past;
     }
 
-    /** Those of the initiative itself first, each by name. */
+    /** Returns the initiative indicators before the cluster indicators, each ordered by name. */
     public List<Indicator> of(UUID initiative) {
         return table.of(List.of(access.visible(initiative).id()));
     }
 
-    /** Those that nothing is judged from yet, by initiative, for whoever sees these initiatives. */
+    /** Returns the indicators without a baseline, by initiative. The caller checks who may read them. */
     public Map<UUID, List<Indicator>> withoutBaseline(Collection<UUID> initiatives) {
         return table.of(initiatives).stream()
                 .filter(it -> it.baseline() == null)
                 .collect(Collectors.groupingBy(Indicator::initiative));
     }
 
-    /** Those of an initiative, for what happens by itself. */
+    /** Returns an initiative's indicators without an access check, for automatic processing. */
     public List<Indicator> all(UUID initiative) {
         return table.of(List.of(initiative));
     }
@@ -63,12 +63,12 @@ public class Indicators {
         return table.withIds(ids);
     }
 
-    /** All that are to be measured now, for what happens by itself. */
+    /** Returns the indicators of all operating initiatives without an access check, for automatic processing. */
     public List<Indicator> operating() {
         return table.operating();
     }
 
-    /** The same indicator for whoever got a task about it. */
+    /** Loads the indicator for a user who has a task about it, without an access check. */
     public Indicator ofTask(UUID id) {
         return table.find(id).orElseThrow(() -> new NotFound(NOT_FOUND));
     }
@@ -83,13 +83,13 @@ public class Indicators {
         return indicator;
     }
 
-    /** The same, while nobody else changes it or measures. */
+    /** Locks and loads the indicator without an access check. This blocks concurrent changes and measurements. */
     @Transactional(propagation = Propagation.MANDATORY)
     public Indicator locked(UUID id) {
         return table.locked(id).orElseThrow(() -> new NotFound(NOT_FOUND));
     }
 
-    /** Goes on from another baseline; the caller holds the lock. */
+    /** Starts a new series with another baseline. The caller holds the lock. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void begin(Indicator it, Baseline baseline, List<Target> targets) {
         table.begin(it.id(), new Series(it.running().number() + 1, baseline, targets, clock.instant()));
@@ -101,7 +101,10 @@ public class Indicators {
         table.replaceTargets(it.id(), it.running().number(), targets);
     }
 
-    /** The error of the field {@code name} if an indicator has it already. Plans, projects and spreadsheets use the name alone. */
+    /**
+     * Returns an error for the field {@code name} if another indicator has that name. Plans, projects and spreadsheets
+     * identify indicators by name alone.
+     */
     public List<FieldError> nameTaken(UUID initiative, String name) {
         return all(initiative).stream()
                 .filter(it -> PlainName.of(it.name()).equals(PlainName.of(name)))

@@ -13,7 +13,7 @@ import org.hito.initiative.Team;
 import org.hito.initiative.TeamRole;
 import org.springframework.stereotype.Component;
 
-/** Who can answer for an indicator: the director and the professionals of its initiative. */
+/** Lists who can be responsible for an indicator: the director and the professionals of its initiative. */
 @Component
 public class Responsible {
 
@@ -25,7 +25,7 @@ public class Responsible {
         this.people = people;
     }
 
-    /** Professionals first: content and follow-up are theirs (Q29). */
+    /** Professionals come first, because content and follow-up are their job (Q29). */
     public List<PersonView> of(UUID initiative) {
         List<Team.Member> members = team.of(initiative).stream()
                 .filter(it -> it.role() != TeamRole.SECRETARY)

@@ -1,6 +1,6 @@
 package org.hito.results.indicator;
 
-/** What an indicator tells of (Q18). */
+/** The area of results that an indicator measures (Q18). */
 public enum ResultArea {
     SALES,
     EXPORTS,

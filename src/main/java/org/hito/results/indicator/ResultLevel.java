@@ -1,6 +1,6 @@
 package org.hito.results.indicator;
 
-/** How far behind an intervention a result lies. */
+/** How directly a result follows from an intervention. */
 public enum ResultLevel {
     IMMEDIATE,
     INTERMEDIATE,

@@ -11,12 +11,12 @@ import org.hito.platform.Constants;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Indicators that phase IV gave to the activities, read from its answers. Activities that name the same indicator share one, which
- * has a target for each of them.
+ * Reads the indicators of the planned activities from the phase IV answers. Activities that name the same indicator share
+ * it, with one target each.
  */
 final class ScheduledIndicators {
 
-    /** What an activity says of its indicator. */
+    /** An indicator as an activity describes it. */
     record Scheduled(
             String name,
             String unit,
@@ -27,7 +27,7 @@ final class ScheduledIndicators {
             Baseline baseline,
             List<Target> targets) {}
 
-    /** A region may ask other things of its activities; one that leaves these out has no indicator. */
+    /** The required fields. A region's form may omit them, and such an activity has no indicator. */
     private static final List<String> KEYS = List.of(
             "indicator", "unit", "area", "resultLevel", "baseline", "baselineDate", "baselineSource", "target", "end");
 
@@ -63,7 +63,7 @@ final class ScheduledIndicators {
                 List.of(new Target(target, LocalDate.parse(activity.path("end").asString()))));
     }
 
-    /** The earlier baseline is the one from which everything is judged. */
+    /** Merges two descriptions of one indicator, using the earlier baseline. */
     private static Scheduled both(Scheduled one, Scheduled other) {
         Scheduled first = other.baseline().on().isBefore(one.baseline().on()) ? other : one;
         List<Target> targets = new ArrayList<>(one.targets());
@@ -79,7 +79,7 @@ final class ScheduledIndicators {
                 List.copyOf(targets));
     }
 
-    /** What is followed up more often than monthly is measured monthly, and what has no rhythm once a year. */
+    /** Maps the follow-up frequency to a measuring frequency: at most monthly, and yearly if none is given. */
     private static Frequency frequency(String followedUp) {
         return switch (followedUp) {
             case "WEEKLY", "MONTHLY" -> Frequency.MONTHLY;

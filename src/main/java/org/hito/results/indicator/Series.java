@@ -5,12 +5,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measurements that are comparable: those of one baseline.
+ * The period of an indicator under one baseline. Only measurements of the same series are comparable.
  *
  * @param number from 1
  * @param baseline null until it is known
- * @param targets by day
- * @param begunAt when another baseline began it; null for the first, which is as old as its indicator
+ * @param targets ordered by date
+ * @param begunAt when a new baseline started it; null for the first series, which starts with the indicator
  */
 public record Series(int number, @Nullable Baseline baseline, List<Target> targets, @Nullable Instant begunAt) {
 

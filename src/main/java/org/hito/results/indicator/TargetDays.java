@@ -6,12 +6,12 @@ import java.util.stream.IntStream;
 import org.hito.form.FieldError;
 import org.hito.workflow.task.Answers;
 
-/** Targets lie after what they are compared with. */
+/** Validates that targets are dated after a reference date, such as the baseline's. */
 public final class TargetDays {
 
     private TargetDays() {}
 
-    /** What is wrong with the field {@code targets} of a form, if nothing can be reached by that day. */
+    /** Returns an error for each row of the field {@code targets} that is not dated after the given day. */
     public static List<FieldError> after(LocalDate day, Answers answers) {
         List<Answers> targets = answers.rows("targets");
         return IntStream.range(0, targets.size())

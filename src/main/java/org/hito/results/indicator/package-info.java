@@ -1,4 +1,4 @@
-/** What is measured: indicators with their baselines, each of which begins a series, and targets by date. */
+/** Indicators with their baselines and dated targets. Each baseline starts a series. */
 @NamedInterface("indicator")
 @NullMarked
 package org.hito.results.indicator;

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.UUID;
 
-/** The value of an indicator in one firm on a day. Of two of the same day the one that was recorded later holds. */
+/** One firm's value of an indicator on a date. Of two values for the same date, the one recorded later counts. */
 public record FirmValue(
         UUID id,
         UUID indicator,

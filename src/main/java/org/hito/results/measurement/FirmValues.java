@@ -12,11 +12,11 @@ import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** What was measured of single firms, for those who make groups of them; no page tells it firm by firm. */
+/** Stores per-firm indicator values. They are only used in group statistics; no page shows a single firm's value. */
 @Component
 public class FirmValues implements ImportReversal {
 
-    /** Their type among the items of an import. */
+    /** The item type of these values in an import. */
     public static final String TYPE = "firm-value";
 
     private static final Rows<FirmValue> ROW = Rows.of(FirmValue.class);
@@ -48,7 +48,7 @@ public class FirmValues implements ImportReversal {
                 .single();
     }
 
-    /** Years of which there are any, newest first. */
+    /** Returns the years that have values, newest first. */
     public List<Integer> years(UUID initiative) {
         return jdbc.sql(
                         """
@@ -87,7 +87,10 @@ public class FirmValues implements ImportReversal {
         return TYPE;
     }
 
-    /** Nobody can change or use a single value, so all are deleted. The annulment of the import is their audit entry. */
+    /**
+     * Deletes all the values, because a single one cannot have been changed or used. The import's annulment is their audit
+     * entry.
+     */
     @Override
     public Map<UUID, KeptReason> reverse(List<ImportItem> items, String grounds) {
         jdbc.sql("DELETE FROM results_firm_value WHERE id = ANY (?)")

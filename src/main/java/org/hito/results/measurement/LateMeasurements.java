@@ -19,7 +19,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Measurements that were expected and did not come become tasks. The indicator is the business key of {@code indicator-measurement}. */
+/**
+ * Opens a task for each overdue measurement. The indicator's id is the business key of the process
+ * {@code indicator-measurement}.
+ */
 @Component
 public class LateMeasurements {
 
@@ -52,7 +55,7 @@ public class LateMeasurements {
         this.initiatives = initiatives;
     }
 
-    /** Opens a task for each that is late and has none; a second node finds them asked. */
+    /** Opens a task for each overdue measurement that has none. Running it on a second instance creates no duplicates. */
     @Transactional
     @OnTheHour
     public void ask() {
@@ -63,7 +66,7 @@ public class LateMeasurements {
         }
     }
 
-    /** Brings the next date and the task in line with a corrected indicator or measurement. */
+    /** Updates the due date and the task after an indicator or measurement was corrected. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void review(UUID id) {
         schedule.refresh(id);
@@ -91,12 +94,12 @@ public class LateMeasurements {
         }
     }
 
-    /** Only what is comparable counts. */
+    /** Only a measurement of the current series counts. */
     private static @Nullable LocalDate day(Indicator it, @Nullable Measurement newest) {
         return newest != null && newest.series() == it.running().number() ? newest.on() : null;
     }
 
-    /** Its own task is done. */
+    /** Called when the measurement was recorded through its task. */
     void settled(UUID indicator) {
         table.remove(indicator);
     }

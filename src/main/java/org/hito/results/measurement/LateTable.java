@@ -6,7 +6,7 @@ import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Indicators whose measurement an open task asks for. */
+/** SQL access to the indicators that have an open task for an overdue measurement. */
 @Component
 public class LateTable {
 
@@ -43,7 +43,7 @@ public class LateTable {
                 .list();
     }
 
-    /** False where a task asks for it already. */
+    /** Returns false if the indicator already has such a task. */
     boolean add(UUID indicator, LocalDate due) {
         return jdbc.sql("INSERT INTO results_late_measurement (indicator, due) VALUES (?, ?) ON CONFLICT DO NOTHING")
                         .params(indicator, due)
@@ -51,7 +51,7 @@ public class LateTable {
                 == 1;
     }
 
-    /** False where no task asks for it. */
+    /** Returns false if the indicator has no such task. */
     boolean remove(UUID indicator) {
         return jdbc.sql("DELETE FROM results_late_measurement WHERE indicator = ?")
                         .param(indicator)

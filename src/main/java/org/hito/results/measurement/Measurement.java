@@ -8,11 +8,11 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The value of an indicator on a day.
+ * The value of an indicator on a date.
  *
- * @param series of the indicator, comparable among themselves only
- * @param evidence documents that show it
- * @param corrects the one that was wrong and counts no more, or null
+ * @param series the number of the indicator's series; only values of one series are comparable
+ * @param evidence the supporting documents
+ * @param corrects the wrong measurement that this one replaces, or null
  */
 public record Measurement(
         UUID id,

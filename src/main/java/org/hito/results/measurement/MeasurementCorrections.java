@@ -15,7 +15,10 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Which measurement another one corrects, where its day was wrong: of the same day the later one counts without a word. */
+/**
+ * Lets a new measurement name the one that it corrects. This is needed if the date was wrong; for the same date, the later
+ * one replaces the earlier automatically.
+ */
 @Component
 class MeasurementCorrections {
 
@@ -35,7 +38,10 @@ class MeasurementCorrections {
         this.texts = texts;
     }
 
-    /** None, and each that counts in the running series, the newest first; empty where nothing was measured yet. */
+    /**
+     * Returns the option "none" and the valid measurements of the current series, newest first; empty if there are no
+     * measurements.
+     */
     List<FormOption> offered(Indicator indicator) {
         List<FormOption> offered = new ArrayList<>(running(indicator).stream()
                 .sorted(Comparator.comparing(Measurement::on).reversed())

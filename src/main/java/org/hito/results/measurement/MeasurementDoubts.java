@@ -9,7 +9,7 @@ import org.hito.results.indicator.Indicator;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Raises a doubt about a measurement that is outside the {@link UsualRange} of its series. */
+/** Warns about a measurement that is outside the {@link UsualRange} of its series. */
 @Component
 class MeasurementDoubts {
 

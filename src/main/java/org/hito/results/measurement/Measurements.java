@@ -15,8 +15,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /**
- * Measurements that count. Who sees an indicator sees them. One that was corrected counts no more, and of two of the same day the one
- * that was recorded later does; what they replace is told by the history.
+ * Stores measurements and loads the valid ones. A corrected measurement is not valid, and of two for the same date only the
+ * later one is. Replaced values remain in the audit log. Anyone who may see an indicator may see its measurements.
  */
 @Component
 public class Measurements {
@@ -48,7 +48,7 @@ public class Measurements {
                 .list();
     }
 
-    /** Those of all indicators of an initiative, oldest first. */
+    /** Returns the measurements of all an initiative's indicators, oldest first. */
     public Map<UUID, List<Measurement>> ofInitiative(UUID initiative) {
         return jdbc
                 .sql(

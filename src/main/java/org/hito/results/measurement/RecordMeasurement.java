@@ -123,7 +123,7 @@ public class RecordMeasurement implements FormCommand<Indicator, Measurement> {
         return "/api/indicators/" + made.indicator() + "/measurements";
     }
 
-    /** Does the task that asked for it. */
+    /** Records the measurement submitted in an overdue-measurement task. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void asked(UUID id, RecordMeasurementForm form) {
         keep(indicators.locked(id), form, Map.of());
@@ -191,17 +191,17 @@ public class RecordMeasurement implements FormCommand<Indicator, Measurement> {
         return wrong(indicator, form.day(), form.corrects());
     }
 
-    /** Raises the doubts that recording this value by hand would. */
+    /** Raises the same plausibility warnings as entering this value by hand. */
     public void raiseDoubts(Indicator indicator, RecordMeasurementForm form) {
         doubts.check(indicator, null, form.day(), form.value());
     }
 
-    /** An import also takes values from before the baseline, which are history. */
+    /** An import also accepts historical values from before the baseline. */
     public List<FieldError> wrongInImport(LocalDate day) {
         return calendar.ahead(day) ? List.of(FieldError.notAfter("day", calendar.today())) : List.of();
     }
 
-    /** A series begins with its baseline, and nothing is measured before it happens. */
+    /** The date must not be before the baseline or in the future. */
     private List<FieldError> wrong(Indicator indicator, @Nullable LocalDate day, @Nullable String corrects) {
         List<FieldError> errors = new ArrayList<>();
         if (day != null && calendar.ahead(day)) {

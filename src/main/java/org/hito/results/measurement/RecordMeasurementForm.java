@@ -6,9 +6,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What recording a measurement asks for.
+ * The form data for recording a measurement.
  *
- * @param corrects id of the measurement that was wrong; null, or none of them, for a new one
+ * @param corrects the id of the measurement to correct; null or the option "none" for a new one
  */
 public record RecordMeasurementForm(
         LocalDate day, BigDecimal value, String source, @Nullable List<String> evidence, @Nullable String corrects) {}

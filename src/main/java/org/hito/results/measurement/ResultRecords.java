@@ -41,7 +41,7 @@ class ResultRecords implements RecordDeclaration {
     private static final String REFUSED = "results.baseline-change-refused";
     private static final String RECALLED = "results.baseline-change-recalled";
 
-    /** Those from which on an indicator has another baseline. */
+    /** The audit events that give an indicator a new baseline. */
     private static final Set<String> BEGUN = Set.of("results.indicator-defined", "results.baseline-frozen", ADOPTED);
 
     private static final List<String> DEFINED =
@@ -178,7 +178,7 @@ class ResultRecords implements RecordDeclaration {
                                         """),
                                 new Proposal())
                         .since(PROPOSED_TARGETS, ASKED_AT),
-                // a council that decides again leaves another entry
+                // Each new decision of the council adds another entry.
                 new Comparison(
                         INDICATOR,
                         Set.of(ADOPTED, REFUSED, RECALLED),
@@ -203,7 +203,7 @@ class ResultRecords implements RecordDeclaration {
                                 FROM results_indicator i JOIN results_series s ON s.indicator = i.id
                                 WHERE s.number = (SELECT max(l.number) FROM results_series l WHERE l.indicator = i.id)
                                 """)),
-                // a council that adopted one before the entry of that told the source had told it as it was asked
+                // Older adoption entries have no source; it is in the entry of the proposal.
                 new Comparison(
                                 INDICATOR,
                                 BEGUN,
@@ -221,7 +221,7 @@ class ResultRecords implements RecordDeclaration {
                                                 ? UNTOLD
                                                 : source)
                         .since(SOURCE),
-                // those that another one has taken the place of
+                // Baselines that have been replaced.
                 new Comparison(
                                 INDICATOR,
                                 BEGUN,

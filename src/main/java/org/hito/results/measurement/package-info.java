@@ -1,4 +1,4 @@
-/** Values of indicators on a day, with where they come from. */
+/** Measurements: the dated values of indicators, with their sources. */
 @NamedInterface("measurement")
 @NullMarked
 package org.hito.results.measurement;

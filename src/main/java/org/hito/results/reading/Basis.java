@@ -4,7 +4,7 @@ import org.hito.results.indicator.Indicator;
 import org.hito.results.measurement.Measurement;
 import org.jspecify.annotations.Nullable;
 
-/** What there is to judge an indicator by; the first that is missing is the one that is told. */
+/** Whether an indicator has the data needed to rate it, or else the first thing that is missing. */
 enum Basis {
     NO_BASELINE,
     NO_TARGET,

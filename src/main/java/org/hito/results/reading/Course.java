@@ -11,7 +11,7 @@ import org.hito.results.indicator.Baseline;
 import org.hito.results.indicator.Direction;
 import org.hito.results.indicator.Series;
 
-/** The way from a baseline over its targets: what is to be reached on each day, evenly between two of them. */
+/** Calculates an indicator's expected value on any date, by linear interpolation between its baseline and targets. */
 final class Course {
 
     private static final int HUNDRED = 100;
@@ -33,7 +33,7 @@ final class Course {
         return points;
     }
 
-    /** Before the first point it is the first, after the last one the last. */
+    /** Returns the first point's value for earlier dates, and the last point's for later dates. */
     BigDecimal expected(LocalDate day) {
         Map.Entry<LocalDate, BigDecimal> before = points.floorEntry(day);
         Map.Entry<LocalDate, BigDecimal> after = points.ceilingEntry(day);
@@ -53,8 +53,8 @@ final class Course {
     }
 
     /**
-     * How far a value stays behind what was to be reached by then, in per cent of the whole way from the baseline to the target that
-     * is next; 0 for one that is as good or better. Where the target is to keep what there is, per cent of that.
+     * Returns how far a value is behind the expected one, as a percentage of the distance from the baseline to the next
+     * target; 0 if it is not behind. If the target equals the baseline, it is a percentage of that value.
      */
     int lag(LocalDate day, BigDecimal measured) {
         BigDecimal gap = expected(day).subtract(measured);

@@ -5,10 +5,10 @@ import java.time.LocalDate;
 import org.hito.results.measurement.Measurement;
 
 /**
- * How measurements from an earlier baseline stood when another one took its place: what was aimed at then is not forgotten.
+ * The final status of a series that a new baseline replaced, so that its targets remain visible.
  *
- * @param last of them
- * @param expected what was to be reached by its day
- * @param replacedOn day on which another baseline took over
+ * @param last its last measurement
+ * @param expected the expected value on that measurement's date
+ * @param replacedOn the date on which the new baseline took over
  */
 public record EndedSeries(Measurement last, BigDecimal expected, Reading reading, LocalDate replacedOn) {}

@@ -17,15 +17,16 @@ import org.hito.results.measurement.Measurement;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An indicator as a picture: what was measured beside the way to the targets, broken where a new baseline begins.
+ * The coordinates of an indicator's SVG chart: measurements and the planned path to the targets, with a break at each new
+ * baseline.
  *
- * @param planned points of each way, as SVG has them
- * @param measured the same of what was measured
- * @param marks where a value stands, by kind: baseline, target or measured
- * @param values lines across, with their value
- * @param first day on the left edge
- * @param last day on the right edge
- * @param breaks where a later series begins
+ * @param planned the SVG points of each series' planned line
+ * @param measured the SVG points of each series' measured line
+ * @param marks the markers of baselines, targets and measurements
+ * @param values the horizontal grid lines, with their values
+ * @param first the date at the left edge
+ * @param last the date at the right edge
+ * @param breaks the positions at which a later series begins
  */
 public record IndicatorChart(
         List<String> planned,
@@ -50,7 +51,7 @@ public record IndicatorChart(
 
     private record Point(String kind, LocalDate day, BigDecimal value) {}
 
-    /** Null where there is nothing to compare: less than two days. */
+    /** Returns null if the data cover fewer than two dates. */
     public static @Nullable IndicatorChart of(ReadIndicator read) {
         Indicator indicator = read.indicator();
         List<List<Point>> ways = new ArrayList<>();
@@ -86,7 +87,7 @@ public record IndicatorChart(
                         .toList());
     }
 
-    /** A series ends where the next one begins, also where that day lies before what was measured. */
+    /** A series ends where the next one begins, even if it has later measurements. */
     static LocalDate end(List<Series> all, Series series) {
         return all.stream()
                 .filter(it -> it.number() > series.number())

@@ -9,15 +9,15 @@ import org.hito.results.measurement.Measurement;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An indicator with what was measured and what the decision table reads in it.
+ * An indicator with its measurements and the status that the decision table gives it.
  *
  * @param measurements oldest first
- * @param last of the running series, or null
- * @param expected what was to be reached by the day of the last one, null where nothing tells
- * @param reason key of its sentence
- * @param due day by which the next measurement is expected; null once the initiative is over
- * @param endedOn last day of the initiative, or null while it goes on
- * @param earlier how series ended that another baseline replaced, oldest first
+ * @param last the last measurement of the current series, or null
+ * @param expected the expected value on the last measurement's date, or null if unknown
+ * @param reason the message key that explains the status
+ * @param due the due date of the next measurement; null once the initiative has ended
+ * @param endedOn the initiative's last day, or null if it has not ended
+ * @param earlier the final status of each replaced series, oldest first
  */
 public record ReadIndicator(
         Indicator indicator,
@@ -35,12 +35,12 @@ public record ReadIndicator(
         return earlier.stream().filter(it -> !it.replacedOn().isBefore(day)).toList();
     }
 
-    /** Baselines and measurements by their day. */
+    /** Returns the baselines and measurements in date order. */
     public List<ToldValue> values() {
         return ToldValue.of(indicator.series(), measurements);
     }
 
-    /** Whether a measurement was expected before that day, and nobody recorded it. */
+    /** Whether a measurement is overdue on that date. */
     public boolean lateOn(LocalDate day) {
         return due != null && due.isBefore(day);
     }

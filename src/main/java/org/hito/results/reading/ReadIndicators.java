@@ -28,7 +28,7 @@ import org.hito.workflow.engine.Decisions;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Holds what was measured against the decision table of the region. */
+/** Loads indicators and rates their measurements against their targets with the region's decision table. */
 @Component
 public class ReadIndicators {
 
@@ -53,7 +53,10 @@ public class ReadIndicators {
         this.calendar = calendar;
     }
 
-    /** All of an initiative that the acting person sees: its own first, each by name. */
+    /**
+     * Rates all indicators of an initiative that the current user may see: initiative indicators before cluster indicators,
+     * each by name.
+     */
     public List<ReadIndicator> of(UUID initiative) {
         List<Indicator> all = indicators.of(initiative);
         if (all.isEmpty()) {
@@ -128,7 +131,7 @@ public class ReadIndicators {
                 lastDays.of(indicator.initiative()));
     }
 
-    /** @param ended as on which day it is read, or null for today */
+    /** @param ended the date as of which it is rated, or null for today */
     private ReadIndicator read(
             Indicator indicator, List<Measurement> measured, Decisions.Table table, @Nullable LocalDate ended) {
         Measurement newest = measured.isEmpty() ? null : measured.get(measured.size() - 1);
@@ -162,7 +165,7 @@ public class ReadIndicators {
                 earlier(indicator, measured, table));
     }
 
-    /** Series that another baseline ended, each held against its own targets; those that nothing was measured in tell nothing. */
+    /** Rates each replaced series against its own targets. Series without measurements are left out. */
     private List<EndedSeries> earlier(Indicator indicator, List<Measurement> measured, Decisions.Table table) {
         List<EndedSeries> earlier = new ArrayList<>();
         for (int i = 1; i < indicator.series().size(); i++) {
@@ -197,7 +200,7 @@ public class ReadIndicators {
         return table.evaluate(inputs).rows().get(0);
     }
 
-    /** How many times it should have been measured since. */
+    /** Returns how many measurements have been missed since the date. */
     private static int missed(Indicator indicator, LocalDate since, LocalDate today) {
         long months = ChronoUnit.MONTHS.between(since, today);
         return (int) Math.max(0, months / indicator.frequency().months());

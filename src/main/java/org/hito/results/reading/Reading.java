@@ -1,6 +1,6 @@
 package org.hito.results.reading;
 
-/** What the last measurement says of an indicator. */
+/** An indicator's status relative to its targets, according to its last measurement. */
 public enum Reading {
     ON_COURSE,
     BEHIND,

@@ -5,7 +5,7 @@ import java.math.RoundingMode;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Round values that enclose all that a picture shows, a few steps apart. */
+/** The y axis of a chart: round limits that enclose all values, a few steps apart. */
 record Scale(BigDecimal low, BigDecimal high, BigDecimal step) {
 
     private static final BigDecimal STEPS = BigDecimal.valueOf(4);

@@ -12,15 +12,14 @@ import org.hito.results.measurement.Measurement;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A baseline or a measurement, as a table tells them one after the other.
+ * A baseline or a measurement, as a row in an indicator's table of values.
  *
- * @param id of a measurement; null for a baseline
- * @param kind what it is
+ * @param id the measurement's id; null for a baseline
  */
 public record ToldValue(
         @Nullable UUID id, Kind kind, LocalDate on, BigDecimal value, String source, List<String> evidence) {
 
-    /** EARLIER was measured from the baseline before, although another one held on that day already. */
+    /** EARLIER is a measurement of the previous series that is dated after the next baseline took effect. */
     public enum Kind {
         BASELINE,
         ANOTHER_BASELINE,
@@ -28,7 +27,7 @@ public record ToldValue(
         EARLIER
     }
 
-    /** By day, whatever series they belong to. */
+    /** Returns the rows of all series in date order. */
     static List<ToldValue> of(List<Series> all, List<Measurement> measurements) {
         List<ToldValue> told = new ArrayList<>();
         for (Series series : all) {

@@ -1,4 +1,4 @@
-/** Indicators as they are read: held against their targets by a decision table, in words and as a picture. */
+/** Rates indicators against their targets with a decision table, and presents the result as text and as a chart. */
 @NamedInterface("reading")
 @NullMarked
 package org.hito.results.reading;

@@ -5,10 +5,10 @@ import java.time.LocalDate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An indicator as a project or a plan names it.
+ * An indicator as a project or plan refers to it.
  *
- * @param value that it has before anything is done; null where nobody said it
- * @param on day of which that is told
- * @param source who says it
+ * @param value its value before the work starts; null if none was given
+ * @param on the date of that value
+ * @param source the source of that value
  */
 public record NamedIndicator(String name, @Nullable BigDecimal value, LocalDate on, String source) {}

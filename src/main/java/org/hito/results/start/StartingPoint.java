@@ -3,5 +3,5 @@ package org.hito.results.start;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 
-/** The value from which an indicator of an intervention is judged, with its day and where it comes from. */
+/** The baseline of one indicator for a project or action, with its date and source. */
 public record StartingPoint(String indicator, BigDecimal value, LocalDate on, String source) {}

@@ -19,8 +19,8 @@ import org.springframework.transaction.annotation.Transactional;
 import org.springframework.web.util.UriUtils;
 
 /**
- * No intervention begins without the baseline of its indicators: that of the indicator of the initiative by the same name, and where
- * there is none the value that the project or the plan itself says.
+ * Finds and freezes the baselines that a project or action needs before it starts. It uses the baseline of the initiative's
+ * indicator with the same name, or else the value stated in the project or plan.
  */
 @Component
 public class StartingPoints {
@@ -37,7 +37,7 @@ public class StartingPoints {
         this.trail = trail;
     }
 
-    /** Empty where nobody has said any value. */
+    /** Returns empty if no value is known. */
     public Optional<StartingPoint> of(UUID initiative, NamedIndicator named) {
         return alike(initiative, named)
                 .flatMap(it -> Optional.ofNullable(it.baseline()).stream())
@@ -47,7 +47,7 @@ public class StartingPoints {
                         .map(it -> new StartingPoint(named.name(), it, named.on(), named.source())));
     }
 
-    /** The page on which a baseline that is missing is said. */
+    /** Returns the URL of the page on which the missing baseline can be entered. */
     public String where(UUID initiative, NamedIndicator named) {
         return alike(initiative, named)
                 .findFirst()
@@ -57,9 +57,9 @@ public class StartingPoints {
     }
 
     /**
-     * Freezes from where an intervention begins; what was frozen before stays.
+     * Freezes the baselines of a project or action, unless they are already frozen.
      *
-     * @param work id of the project or action
+     * @param work the id of the project or action
      */
     @Transactional(propagation = Propagation.MANDATORY)
     public void freeze(UUID initiative, UUID work, List<NamedIndicator> named) {
@@ -83,7 +83,7 @@ public class StartingPoints {
         }
     }
 
-    /** Those of a project or action that has begun. */
+    /** Returns the frozen baselines of a project or action that has started. */
     public List<StartingPoint> of(UUID work) {
         return jdbc.sql("SELECT *, on_day AS on FROM results_starting_point WHERE work = ? ORDER BY position")
                 .param(work)

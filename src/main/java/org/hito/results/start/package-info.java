@@ -1,4 +1,4 @@
-/** From which values of its indicators an intervention began: frozen when a project is carried out or an action begins. */
+/** The baselines of a project or action, frozen when its execution starts. */
 @NamedInterface("start")
 @NullMarked
 package org.hito.results.start;

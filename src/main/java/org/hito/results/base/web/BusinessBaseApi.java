@@ -26,7 +26,10 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.multipart.MultipartFile;
 
-/** Readers of an initiative read its business base. Its director and professionals load extracts. */
+/**
+ * The REST endpoints for an initiative's business base. Its readers may read it, and its director and professionals may
+ * upload extracts.
+ */
 @RestController
 class BusinessBaseApi {
 

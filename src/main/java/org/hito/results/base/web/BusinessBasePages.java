@@ -33,7 +33,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.multipart.MultipartFile;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** Shows the business base and takes extracts. */
+/** The pages that show the business base and upload extracts. */
 @Controller
 class BusinessBasePages {
 

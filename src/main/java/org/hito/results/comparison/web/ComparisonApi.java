@@ -14,7 +14,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Firms that took part beside those that did not, for programs. */
+/** The REST endpoint that compares participating firms with other firms. */
 @RestController
 class ComparisonApi {
 
@@ -27,9 +27,9 @@ class ComparisonApi {
     }
 
     /**
-     * @param indicator id
-     * @param missing how many firms that took part have no value
-     * @param trust how far it can be trusted, in words
+     * @param indicator the indicator's id
+     * @param missing how many participating firms have no value
+     * @param trust a sentence about the comparison's reliability
      */
     record ComparedJson(
             UUID indicator,
@@ -42,8 +42,8 @@ class ComparisonApi {
             String trust) {}
 
     /**
-     * @param years of which there are values of firms, newest first
-     * @param year null where there is none
+     * @param years the years that have per-firm values, newest first
+     * @param year null if there are no such years
      */
     record ComparisonJson(List<Integer> years, @Nullable Integer year, List<ComparedJson> indicators) {}
 

@@ -13,7 +13,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** Firms that took part beside those that did not, year by year. */
+/** The page that compares participating firms with other firms, by year. */
 @Controller
 class ComparisonPages {
 

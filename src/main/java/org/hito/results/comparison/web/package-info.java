@@ -1,4 +1,4 @@
-/** The comparison of firms as a page and for programs. */
+/** The page and REST endpoint for the comparison of firms. */
 @NullMarked
 package org.hito.results.comparison.web;
 

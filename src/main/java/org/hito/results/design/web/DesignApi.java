@@ -17,7 +17,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** What is evaluated of an initiative and of its cluster, for programs. */
+/** The REST endpoints that read an initiative's evaluation design. */
 @RestController
 @RequestMapping("/api/initiatives/{id}/evaluation-design")
 class DesignApi {
@@ -31,8 +31,8 @@ class DesignApi {
     }
 
     /**
-     * @param version from 1 on; the highest one counts
-     * @param person who wrote it so
+     * @param version from 1; the highest is current
+     * @param person the author of this version
      */
     record DesignJson(int version, DesignedPart initiative, DesignedPart cluster, UUID person, Instant at) {
 

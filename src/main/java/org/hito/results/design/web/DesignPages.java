@@ -48,7 +48,7 @@ class DesignPages {
         this.commands = commands;
     }
 
-    /** One of the two evaluations, beside what measures it. */
+    /** The design for the initiative or for the cluster, with the indicators that measure it. */
     record Side(IndicatorSubject subject, DesignedPart part, List<Indicator> indicators) {
 
         static Side of(IndicatorSubject subject, EvaluationDesign design, List<Indicator> known) {
@@ -58,7 +58,7 @@ class DesignPages {
                     known.stream().filter(it -> it.subject() == subject).toList());
         }
 
-        /** The level up to which it is to go has an indicator. */
+        /** Whether an indicator exists at the result level that the design aims for. */
         public boolean reaches() {
             return indicators.stream().anyMatch(it -> it.level() == part.level());
         }

@@ -1,4 +1,4 @@
-/** The design of an evaluation as a page, a form and for programs. */
+/** The page and REST endpoints for the evaluation design. */
 @NullMarked
 package org.hito.results.design.web;
 

@@ -15,7 +15,7 @@ import org.hito.workflow.task.TaskScopes;
 import org.hito.workflow.task.TaskSubjects;
 import org.springframework.stereotype.Component;
 
-/** Tasks about a late measurement are for the team of the initiative and name the indicator. */
+/** Assigns overdue-measurement tasks to the initiative's team, and names them after the indicator. */
 @Component
 class MeasurementTasks implements TaskScopes, TaskSubjects {
 

@@ -14,7 +14,7 @@ import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 
-/** A measurement that was late. */
+/** Handles the task that records an overdue measurement. */
 @Component
 class RecordMeasurementHandler implements FormHandler<RecordMeasurementForm> {
 

@@ -1,4 +1,4 @@
-/** The form handler and the scope of the tasks of {@code indicator-measurement}. They translate and hold no rule. */
+/** The form handler and task scope of the process {@code indicator-measurement}. They contain no business rules. */
 @NullMarked
 package org.hito.results.measurement.process;
 

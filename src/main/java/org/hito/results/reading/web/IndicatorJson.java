@@ -18,16 +18,16 @@ import org.hito.results.reading.Reading;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An indicator for programs.
+ * An indicator in the REST API.
  *
- * @param baseline of the running series, null until it is known
- * @param last measurement of the running series, or null
- * @param expected what was to be reached by the day of the last measurement, or null
- * @param responsible username
- * @param due day by which the next measurement is expected; null once the initiative is over
- * @param series number of the running one; a changed baseline begins another
- * @param asked item with which the council decides on another baseline now, or null; told of one indicator only, not in lists
- * @param may what the reader may do about it now: measure, freeze, aim, change; told of one indicator only, not in lists
+ * @param baseline of the current series; null until it is known
+ * @param last the last measurement of the current series, or null
+ * @param expected the expected value on the last measurement's date, or null
+ * @param responsible a username
+ * @param due the due date of the next measurement; null once the initiative has ended
+ * @param series the number of the current series; a new baseline starts another
+ * @param asked the matter in which the council is deciding on a new baseline, or null; not in lists
+ * @param may the commands that the user may run now: measure, freeze, aim, change; not in lists
  */
 record IndicatorJson(
         UUID id,

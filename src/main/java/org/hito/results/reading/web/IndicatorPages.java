@@ -34,7 +34,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
 
-/** An indicator: its reading, picture and measurements. */
+/** The page of one indicator, with its status, chart and measurements. */
 @Controller
 @RequestMapping("/indicators/{id}")
 class IndicatorPages {

@@ -52,7 +52,7 @@ class ResultsPages {
         this.commands = commands;
     }
 
-    /** The two evaluations stand apart. */
+    /** The indicators of either the initiative or the cluster, which are shown separately. */
     record Part(IndicatorSubject subject, List<ReadIndicator> indicators) {
 
         Part {
@@ -92,7 +92,7 @@ class ResultsPages {
         return "results/results";
     }
 
-    /** What is to tell whether the plan was of use and nobody measures yet. */
+    /** Returns the indicators that the plan names but that are not defined yet. */
     private List<String> undefined(UUID initiative, List<ReadIndicator> all) {
         Set<String> defined =
                 all.stream().map(it -> PlainName.of(it.indicator().name())).collect(Collectors.toSet());

@@ -1,4 +1,4 @@
-/** Results over HTTP: pages, forms, and the same for programs. */
+/** The pages and REST endpoints for indicators and their results. */
 @NullMarked
 package org.hito.results.reading.web;
 
