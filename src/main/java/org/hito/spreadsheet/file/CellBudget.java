@@ -1,6 +1,6 @@
 package org.hito.spreadsheet.file;
 
-/** What the files of one upload hold together. They share the limits on cells and characters. */
+/** Counts the cells and characters in all files of one upload against their shared limits. */
 public final class CellBudget {
 
     long cells;

@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 import org.hito.platform.UnseenCharacters;
 
-/** Removes what copying and wrong encodings leave in the text of a cell. */
+/** Cleans a cell's text of artefacts from copying and from wrong encodings. */
 final class CellCleaner {
 
     private static final Charset WINDOWS = Charset.forName("windows-1252");

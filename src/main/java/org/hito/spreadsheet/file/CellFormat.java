@@ -15,11 +15,11 @@ import org.hito.spreadsheet.table.NamedCurrency;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a number format says about the meaning of a number. The decimals that it shows do not matter.
+ * The meaning that a cell's number format gives its value. The number of decimals shown is ignored.
  *
  * @param digits the length to which whole numbers are padded with zeros
  * @param scaled whether trailing commas show the number in thousands or millions
- * @param currency that the format names, or null
+ * @param currency the currency that the format names, or null
  */
 record CellFormat(Kind kind, int digits, boolean scaled, @Nullable NamedCurrency currency) {
 

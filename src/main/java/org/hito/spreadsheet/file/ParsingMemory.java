@@ -10,8 +10,8 @@ import org.hito.platform.StateMoved;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bounds the memory that parsed files take together. A file's size says little about that, so a request takes its turn
- * when its files have grown: four may hold medium files, and one of those large ones.
+ * Limits the total memory of the files being parsed. File size predicts that poorly, so a request waits for a permit once
+ * its parsed data grow: four requests may hold medium files, and one of them large files.
  */
 public final class ParsingMemory {
 

@@ -12,8 +12,8 @@ import org.hito.platform.BadInput;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the user has said about a file. A key such as {@code decimal} applies to the whole file, {@code decimal.C} to one column, and
- * {@code decimal.2.C} to a column of the second of several sheets.
+ * The user's answers to the questions about an uploaded file. A key such as {@code decimal} applies to the whole file,
+ * {@code decimal.C} to one column, and {@code decimal.2.C} to a column of the second of several sheets.
  */
 public record Answers(Map<String, String> values) {
 

@@ -1,7 +1,7 @@
 package org.hito.spreadsheet.mapping;
 
 /**
- * Something that a column can hold.
+ * A field that a spreadsheet column can be mapped to.
  *
  * @param key without commas
  * @param repeatable whether several columns may hold it; they then share one decimal sign and one date order

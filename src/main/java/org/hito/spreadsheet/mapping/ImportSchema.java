@@ -8,7 +8,7 @@ import org.hito.spreadsheet.table.Sheet;
 import org.hito.spreadsheet.table.Workbook;
 import org.jspecify.annotations.Nullable;
 
-/** What an importer expects of a file. Implementations use no database. */
+/** Describes the sheets and columns that an importer expects. Implementations use no database. */
 public interface ImportSchema {
 
     /** With one target, one sheet is read. With several, every visible sheet of every file is read. */

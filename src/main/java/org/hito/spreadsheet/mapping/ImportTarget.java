@@ -10,7 +10,7 @@ import org.hito.spreadsheet.value.StatedScale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that a sheet can hold, such as a list of organisations.
+ * A kind of table that a sheet can be mapped to, such as a list of organisations.
  *
  * @param headings maps headings to the keys of the fields
  */

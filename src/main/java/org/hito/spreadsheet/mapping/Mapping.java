@@ -17,7 +17,7 @@ import org.hito.spreadsheet.table.Workbook;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 
-/** How the sheets and columns of an upload are understood, and what is still open. It uses no database. */
+/** The mapping of an upload's sheets and columns to fields, with its open questions. It uses no database. */
 public final class Mapping {
 
     /**

@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.springframework.context.MessageSource;
 
-/** What a preview says about a {@link Mapping}. It is stored with the upload, so that a preview need not parse the file again. */
+/**
+ * The summary of a {@link Mapping} that the preview shows. It is stored with the upload, so that a preview need not parse
+ * the file again.
+ */
 public record MappingSummary(List<SheetSummary> sheets, List<Remark> remarks) {
 
     public record SheetSummary(String name, List<Entry> entries) {}

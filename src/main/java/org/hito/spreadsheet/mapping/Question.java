@@ -7,10 +7,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that the file does not settle. It stays in the list once it is answered, so that the answer can be changed.
+ * A question to the user about something ambiguous in a file. It stays in the list once it is answered, so that the answer
+ * can be changed.
  *
  * @param key of the answer in {@link Answers}
- * @param assumption the reading that the API uses without an answer; null if there is none
+ * @param assumption the answer that the API assumes if none is given; null if there is none
  */
 public record Question(
         String key, Message text, List<Option> options, @Nullable String answer, @Nullable Remark assumption) {

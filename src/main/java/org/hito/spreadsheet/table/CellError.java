@@ -3,9 +3,9 @@ package org.hito.spreadsheet.table;
 import java.util.regex.Pattern;
 
 /**
- * What spreadsheets write into a cell that they cannot reckon or show, in Spanish and in English: {@code #N/A}, {@code #¡REF!},
- * {@code #DIV/0!}, {@code Err:502}, or hashes where a column was too narrow. A file that lost its letters has another mark for
- * {@code ¡}.
+ * Recognises spreadsheet error values in Spanish and English: {@code #N/A}, {@code #¡REF!}, {@code #DIV/0!},
+ * {@code Err:502}, or the hashes of a column that was too narrow. In a file with a broken encoding, {@code ¡} may be another
+ * character.
  */
 public final class CellError {
 

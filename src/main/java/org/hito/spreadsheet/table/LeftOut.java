@@ -1,7 +1,7 @@
 package org.hito.spreadsheet.table;
 
 /**
- * A part of a file that was not read, or that was read in a way the user should know about.
+ * A part of a file that was skipped, or read in a way that the user should know about.
  *
  * @param line the row number, counted from 1; 0 for a sheet or a column
  * @param words the first text of the row, the heading of the column or the name of the sheet

@@ -5,7 +5,7 @@ import java.util.UUID;
 import org.hito.spreadsheet.mapping.Mapping;
 import org.jspecify.annotations.Nullable;
 
-/** Uploaded files and how they are understood. */
+/** The files of one upload and the mapping of their columns. */
 public record Upload(UUID id, @Nullable UUID scope, List<UploadedFile> files, Mapping mapping) {
 
     public String fileName() {

@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A heading or a title can say that numbers are in thousands or millions. Its label takes a number as its argument. */
+/** The scale (thousands or millions) that a heading or title states for its numbers. Its label takes a number as its argument. */
 public enum StatedScale {
     BILLIONS(9, "miles de millones|mil millones|billions?"),
     MILLIONS(6, "mill(ones|[oó]n|ions?)|mm(cop|usd|eur)?"),
