@@ -1,4 +1,7 @@
-/** Statements that show a funder what became of its contributions. They are computed on request; the finance module stores those that are issued. */
+/**
+ * Statements that show a funder how its contributions were used. They are computed on request; the finance module stores
+ * those that are issued.
+ */
 @ApplicationModule(
         allowedDependencies = {
             "annulment",

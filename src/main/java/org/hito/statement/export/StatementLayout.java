@@ -15,7 +15,7 @@ import org.hito.statement.funder.FunderStatement.Outcome;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Puts a statement into words: a heading that says what it covers, and its tables. */
+/** Lays out a funder's statement as localised text: a heading that says what it covers, and its tables. */
 @Component
 public class StatementLayout {
 

@@ -14,14 +14,14 @@ import org.hito.results.indicator.IndicatorSubject;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What became of one funder's contributions. It contains nothing of any other funder.
+ * A statement of how one funder's contributions were used. It contains no data of other funders.
  *
  * @param rule the name of the rule that divides shared project expenses
  * @param totals cash, by currency
  * @param inKindTotals the value of contributions in kind, by currency
- * @param initiatives those that the statement covers
+ * @param initiatives the initiatives that the statement covers
  * @param documents the evidence files; only of initiatives whose files the reader may see
- * @param differences what has changed in the periods of issued statements, and no issued statement has listed yet
+ * @param differences changes within the periods of issued statements that no issued statement has listed yet
  * @param number only in the file of an issued statement
  */
 public record FunderStatement(
