@@ -68,7 +68,7 @@ public class Assignees {
         return eligible().map(PersonView::id).filter(members::contains).toList();
     }
 
-    /** A notice for each unknown or empty group and each unknown person in these files. Unreadable files are skipped. */
+    /** Returns a warning for each unknown or empty group and each unknown person in these files. Unreadable files are skipped. */
     public List<ModelFault> notices(Map<String, byte[]> files) {
         return AssignmentCheck.unavailable(
                 files, key -> !members(key).isEmpty(), name -> person(name).isPresent());

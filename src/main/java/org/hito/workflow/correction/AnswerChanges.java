@@ -7,14 +7,14 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What differs between two answers to one form: before and after side by side, by the path of each field. */
+/** Computes the differences between two submissions of a form, as old and new values by field path. */
 public final class AnswerChanges {
 
     private final ObjectNode found = JsonNodeFactory.instance.objectNode();
 
     private AnswerChanges() {}
 
-    /** Empty where nothing differs; a row more or less is told by its fields. */
+    /** Returns an empty object if nothing differs. An added or removed row is reported field by field. */
     public static ObjectNode between(ObjectNode before, ObjectNode after) {
         AnswerChanges changes = new AnswerChanges();
         changes.look("", before, after);

@@ -40,7 +40,7 @@ class AnswerRecords implements RecordDeclaration {
 
     private static final String PAGE = "/initiatives/%s/dossier";
 
-    /** What belongs to no initiative is read in the history of the system. */
+    /** Answers that belong to no initiative appear in the system audit log. */
     private static final String SYSTEM = "/audit/system";
 
     private final TrailedRows rows;
@@ -65,8 +65,8 @@ class AnswerRecords implements RecordDeclaration {
 
     private List<Comparison> comparisons() {
         return List.of(
-                // what came with an initiative was answered by nobody here; of seats the trail keeps the answer
-                // elsewhere
+                // Imported answers were not submitted by a user here, and the audit log records answers about seats
+                // elsewhere.
                 new Comparison(
                                 ANSWER,
                                 Set.of("task.submitted"),
@@ -100,7 +100,10 @@ class AnswerRecords implements RecordDeclaration {
                         .since(DATA, SUBMITTED_AT));
     }
 
-    /** Words are erased from the text of an answer and from its entry by two programs, which need not agree on every letter. */
+    /**
+     * Erased text is not compared: different code erases it from the answer and from the audit entry, so the results may
+     * differ slightly.
+     */
     private static @Nullable Object read(String event, @Nullable Object value) {
         return value instanceof Map<?, ?> && ErasedWords.areMarkedIn(value.toString()) ? UNTOLD : value;
     }
@@ -122,7 +125,7 @@ class AnswerRecords implements RecordDeclaration {
         }
     }
 
-    /** Each on the page of the dossier that shows it. */
+    /** The stored answers, each linked to the dossier page that shows it. */
     private final class Answers implements Rows {
 
         private final Rows found;
@@ -162,7 +165,7 @@ class AnswerRecords implements RecordDeclaration {
             return found.of(share).stream().map(this::placed).toList();
         }
 
-        /** An answer that is gone was given to a task, which still knows its initiative. */
+        /** Finds the page of a deleted answer through its task, which still has the initiative. */
         @Override
         public @Nullable String page(AuditStream history, Map<String, String> named) {
             return jdbc.sql("SELECT initiative::text FROM inbox_task WHERE id = ? AND initiative IS NOT NULL")

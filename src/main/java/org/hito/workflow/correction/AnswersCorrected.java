@@ -5,7 +5,7 @@ import org.hito.workflow.task.FormEntry;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Somebody gives other answers to a finished form. Told before anything follows from them, so that what followed from those before
- * can be brought over.
+ * Published when a user corrects a submitted form. It precedes the effects of the new answers, so that listeners can carry
+ * over the effects of the old ones.
  */
 public record AnswersCorrected(FormEntry before, FormSchema schema, ObjectNode after, String grounds) {}

@@ -32,8 +32,8 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Gives the form of a finished task again, with its answers, and keeps what was mended as its newest version. No token moves.
- * Until when this may be is the rule of whoever owns the process.
+ * Reopens the form of a completed task and stores the corrected answers as its newest version. The process does not advance.
+ * The module that owns the process decides until when this is allowed.
  */
 @Component
 public class CorrectForm {
@@ -78,17 +78,17 @@ public class CorrectForm {
         this.processes = processes;
     }
 
-    /** Of these tasks those that the acting person could do today, were they still open. */
+    /** Returns those of the tasks that the current user could do today if they were still open. */
     public Set<String> mine(Collection<String> tasks) {
         return myTasks.doable(tasks);
     }
 
-    /** Whether all that followed from a form follows again from other answers. */
+    /** Whether the form's effects can be reapplied with other answers. */
     public boolean follows(String form) {
         return forms.correctable(form);
     }
 
-    /** The form with the answers that stand, asking for the reason too. */
+    /** Returns the form with its current answers and an extra field for the reason. */
     public TaskForms.Handed handed(FormEntry entry) {
         return handed(entry, handle.finished(entry.task()));
     }
@@ -99,9 +99,9 @@ public class CorrectForm {
     }
 
     /**
-     * Keeps the answers as the newest version; what followed from those before follows from them.
+     * Stores the answers as the newest version and reapplies the form's effects.
      *
-     * @return the process definition by whose rules the step was done
+     * @return the process definition under which the task was done
      */
     @Transactional(propagation = Propagation.MANDATORY)
     public String execute(FormEntry before, ObjectNode sent) {
@@ -150,7 +150,7 @@ public class CorrectForm {
         return task.row().processDefinition();
     }
 
-    /** The newest version counts, also where two come within one tick of the clock. */
+    /** Returns a time after the previous version's, even within one clock tick, because the newest version counts. */
     private Instant later(Instant before) {
         Instant next = before.plus(Duration.ofNanos(1_000));
         Instant now = clock.instant().truncatedTo(ChronoUnit.MICROS);

@@ -7,7 +7,7 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The reason for a correction: asked for in the form itself, and no answer of it. */
+/** The extra form field for the reason of a correction. It is not stored with the form's answers. */
 @Component
 public class CorrectionGrounds {
 
@@ -23,7 +23,7 @@ public class CorrectionGrounds {
         return handed.asking(new AskedBeside(KEY, text("part"), text("label"), text("help")));
     }
 
-    /** Takes the reason out of the answers. */
+    /** Removes the reason from the answers and returns it. */
     public static String taken(ObjectNode answers) {
         return answers.remove(KEY).asString();
     }

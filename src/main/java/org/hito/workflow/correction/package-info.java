@@ -1,4 +1,4 @@
-/** A finished form taken up again: the answers that stand, the reason to change them, and what differs afterwards. */
+/** Corrects submitted forms and records: the current answers, the reason for the change, and the differences. */
 @NamedInterface("correction")
 @NullMarked
 package org.hito.workflow.correction;

@@ -1,4 +1,4 @@
-/** Due dates that no process task carries. Features declare them, and the calendar and the task list read them. */
+/** Due dates that do not belong to a process task. Features declare them, and the calendar and the task list read them. */
 @NamedInterface("deadline")
 @NullMarked
 package org.hito.workflow.deadline;

@@ -37,7 +37,10 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.util.ConcurrentLruCache;
 
-/** Evaluates with a listener of its own, because the engine's own result does not name the rows that applied. */
+/**
+ * Evaluates DMN decision tables with Camunda. It uses its own listener, because the engine's result does not name the
+ * matching rows.
+ */
 @Component
 class CamundaDecisions implements Decisions {
 
@@ -45,7 +48,7 @@ class CamundaDecisions implements Decisions {
 
     private static final Pattern OF_THE_MOMENT = Pattern.compile("\\b(now|today)\\s*\\(");
 
-    /** @param timeless whether it says the same tomorrow */
+    /** @param timeless whether its results are independent of the current time */
     private record Known(DmnDecision table, boolean timeless) {}
 
     private record Definition(String id, String key, int version) {
@@ -63,7 +66,7 @@ class CamundaDecisions implements Decisions {
     private final JdbcClient jdbc;
     private final DmnEngine engine;
 
-    /** Tables say the same of the same inputs, and pages ask for the same again and again. */
+    /** Caches results, because a table gives the same result for the same inputs and pages repeat them often. */
     private final ConcurrentLruCache<Asked, List<Row>> said = new ConcurrentLruCache<>(LATELY, this::rows);
 
     CamundaDecisions(RepositoryService repository, JdbcClient jdbc) {
@@ -166,7 +169,7 @@ class CamundaDecisions implements Decisions {
         return new Rule(rule.getId(), Collections.unmodifiableMap(cells));
     }
 
-    /** @param key stands for a column without a heading */
+    /** @param key used if the column has no heading */
     private static void add(Map<String, String> cells, @Nullable String heading, String key, DmnExpressionImpl cell) {
         if (cell.getExpression() != null && !cell.getExpression().isBlank()) {
             cells.merge(heading == null ? key : heading, cell.getExpression(), (one, other) -> one + ", " + other);

@@ -16,7 +16,7 @@ import org.hito.platform.NotFound;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Forms are deployed with their models and never change afterwards, so each is read once. */
+/** Loads forms from Camunda deployments. Deployed forms never change, so each is parsed once and cached. */
 @Component
 class CamundaForms implements DeployedForms {
 

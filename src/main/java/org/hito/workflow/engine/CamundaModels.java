@@ -22,7 +22,10 @@ import org.hito.workflow.region.ConnectedModel;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Spanish stands in the model, other languages in {@code i18n/models_*} by process and element id. */
+/**
+ * Reads BPMN models and their labels from Camunda. The models are in Spanish; translations are in {@code i18n/models_*}, by
+ * process and element id.
+ */
 @Component
 class CamundaModels implements Models {
 
@@ -32,12 +35,15 @@ class CamundaModels implements Models {
     private final DeployedTexts texts;
     private final Map<String, BpmnModelInstance> models = new ConcurrentHashMap<>();
 
-    /** In the language of the model, by definition: finding the places of shapes takes the engine's library long. */
+    /**
+     * The steps in the model's own language, cached by definition because the engine's library is slow to find the positions
+     * of shapes.
+     */
     private final Map<String, List<Step>> steps = new ConcurrentHashMap<>();
 
     private final Map<String, List<String>> ways = new ConcurrentHashMap<>();
 
-    /** As the engine runs them, by definition: they know what their steps are called, and no file is read again for it. */
+    /** The engine's parsed definitions, by id. They hold the names of the steps, so no file is read again. */
     private final Map<String, ProcessDefinitionEntity> running = new ConcurrentHashMap<>();
 
     CamundaModels(RepositoryService repository, DeployedTexts texts) {
@@ -173,7 +179,7 @@ class CamundaModels implements Models {
                 .toList();
     }
 
-    /** An answer with its question, since the person before a task has not read the diagram. */
+    /** Labels a flow with its gateway's question, because the user doing the task has not read the diagram. */
     private String answered(String definitionId, String flow, Locale locale) {
         SequenceFlow way = model(definitionId).getModelElementById(flow);
         String question = way.getSource().getName() == null
@@ -230,7 +236,7 @@ class CamundaModels implements Models {
         return List.copyOf(latest().keySet());
     }
 
-    /** A page names steps of several, an act those of one. */
+    /** A page needs several processes and loads them all at once; a command needs only one. */
     private Optional<ProcessDefinition> latest(String process) {
         return Optional.ofNullable(
                 ReadOnce.isOn()
@@ -242,7 +248,7 @@ class CamundaModels implements Models {
                                 .singleResult());
     }
 
-    /** All of them, by key. */
+    /** Returns the latest definition of every process, by key. */
     private Map<String, ProcessDefinition> latest() {
         return ReadOnce.read(
                 new Latest(), () -> repository.createProcessDefinitionQuery().latestVersion().list().stream()

@@ -82,7 +82,7 @@ class CamundaProcesses implements Processes {
         if (instance.isEmpty()) {
             return false;
         }
-        // Whoever correlates to exactly one is answered by an exception where nothing waits, and that undoes the
+        // Correlating to exactly one execution would throw if none is waiting, and that would roll back the
         // transaction.
         return advance(Origin.message(instance.get(), message), () -> !runtime.createMessageCorrelation(message)
                 .processInstanceId(instance.get())
@@ -208,7 +208,7 @@ class CamundaProcesses implements Processes {
         activateBelow(rootProcess, businessKey);
     }
 
-    /** By a statement of its own: inside a command, activating a process and changing its timer's entity lock each other out. */
+    /** Uses plain SQL, because activating a process and changing its timer entity conflict within one engine command. */
     @Override
     public void moveTimer(String process, String businessKey, String elementId, Instant due) {
         runningInstance(process, businessKey).ifPresent(instance -> jdbc.sql(

@@ -8,7 +8,10 @@ import org.hito.workflow.region.ModelFault;
 import org.hito.workflow.region.RegionFolder;
 import org.hito.workflow.region.RegionModels;
 
-/** {@code java -jar hito.jar check-models FOLDER}: says what a start with that folder would say, without database or server. */
+/**
+ * The command {@code java -jar hito.jar check-models FOLDER}. It reports the same problems as starting with that folder,
+ * without a database or server.
+ */
 public final class CheckModels {
 
     private CheckModels() {}

@@ -20,7 +20,7 @@ import org.camunda.bpm.model.dmn.instance.InputExpression;
 import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 import org.springframework.stereotype.Component;
 
-/** The names that a chamber's conditions and decision tables read, in any of its processes. */
+/** Collects the variable names that a chamber's conditions and decision tables read, across all its processes. */
 @Component
 public class ConditionInputs {
 

@@ -4,10 +4,13 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Decision tables as they were deployed with a model. The engine keeps no history of them: callers record what they read. */
+/**
+ * Evaluates the DMN decision tables deployed with the models. The engine stores no history of evaluations, so callers record
+ * the results.
+ */
 public interface Decisions {
 
-    /** A row that applied, by its id, with what it says. */
+    /** A matching row, with its id and outputs. */
     record Row(String id, Map<String, @Nullable Object> outputs) {
         public String text(String output) {
             return String.valueOf(outputs.get(output));
@@ -19,11 +22,11 @@ public interface Decisions {
     }
 
     /**
-     * @param version of the table
-     * @param rows that applied, in the order of the table
+     * @param version the table's version
+     * @param rows the matching rows, in table order
      */
     record Evaluation(String decision, int version, Map<String, Object> inputs, List<Row> rows) {
-        /** Decision and version as the trail names it. */
+        /** Returns the decision and version as the audit log refers to them. */
         public String reference() {
             return decision + ":" + version;
         }
@@ -33,7 +36,7 @@ public interface Decisions {
         }
     }
 
-    /** A table that several things are held against. */
+    /** A loaded table that can be evaluated repeatedly. */
     interface Table {
         Evaluation evaluate(Map<String, Object> inputs);
     }
@@ -53,10 +56,10 @@ public interface Decisions {
     /** Whether the newest version of a table has a column that reads this input. */
     boolean reads(String decision, String input);
 
-    /** @param cells what it asks and answers, by the headings of the columns in their order; an empty one is left out */
+    /** @param cells the row's conditions and outputs by column heading, in column order, without empty cells */
     record Rule(String id, Map<String, String> cells) {}
 
-    /** The rows of a table in their order; none where there never was that version. */
+    /** Returns a table's rows in order; empty if the version does not exist. */
     List<Rule> rules(String decision, int version);
 
     /** Evaluates the table in the deployment of a process definition. */

@@ -5,20 +5,18 @@ import org.hito.form.FormSchema;
 import org.hito.form.FormSchemaRefused;
 import org.hito.platform.NotFound;
 
-/** Forms as they were deployed with a model: a running process keeps the form that its model was drawn with. */
+/** Loads deployed forms. A running process keeps the forms that were deployed with its model. */
 public interface DeployedForms {
 
-    /**
-     * @param version number of the deployment, for the record
-     */
+    /** @param version the deployment's number, for the audit log */
     record DeployedForm(FormSchema schema, String deployment, String module, int version) {
-        /** Form and version as the trail names it. */
+        /** Returns the form and version as the audit log refers to them. */
         public String reference() {
             return schema.id() + ":" + version;
         }
     }
 
-    /** The form in the newest deployment: start forms. */
+    /** Returns the form from the newest deployment; used for start forms. */
     DeployedForm latest(String formId);
 
     /** The form in the deployment of a process definition. */

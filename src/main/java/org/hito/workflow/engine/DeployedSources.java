@@ -29,7 +29,7 @@ public class DeployedSources {
         this.engine = (ProcessEngineConfigurationImpl) engine.getProcessEngineConfiguration();
     }
 
-    /** @param reference as entries of the trail name it, {@code key:version}; whatever else stands there is none */
+    /** @param reference {@code key:version}, as in audit entries; any other text gives an empty result */
     public Optional<Source> of(String reference) {
         int colon = reference.lastIndexOf(':');
         return colon > 0 && reference.substring(colon + 1).matches("\\d{1,9}")
@@ -55,7 +55,7 @@ public class DeployedSources {
                                 .findDefinitionByKeyVersionAndTenantId(key, version, null))));
     }
 
-    /** A whole deployment as it was hashed: the SHA-256 of this is the one that the trail has. */
+    /** Returns the hashed bytes of a whole deployment. Their SHA-256 is the hash in the audit log. */
     public Optional<byte[]> deployment(String sha256) {
         return repository.createDeploymentQuery().deploymentSource(sha256).list().stream()
                 .findFirst()

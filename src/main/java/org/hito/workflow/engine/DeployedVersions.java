@@ -7,8 +7,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /**
- * Which versions of models, forms and decision tables differ. The engine counts a new one for each with every deployment, whatever
- * has changed.
+ * Lists the versions in which models, forms and decision tables really changed. The engine adds a version of each with every
+ * deployment, changed or not.
  */
 @Component
 public class DeployedVersions {
@@ -35,11 +35,11 @@ public class DeployedVersions {
     }
 
     /**
-     * A version that differs from the one before.
+     * A version that differs from the previous one.
      *
-     * @param name that it was drawn with, or null for a form
+     * @param name its name in the model, or null for a form
      * @param since when it was deployed
-     * @param first whether there was none before
+     * @param first whether it is the first version
      */
     public record Version(
             Kind kind,
@@ -56,7 +56,11 @@ public class DeployedVersions {
         this.jdbc = jdbc;
     }
 
-    /** Oldest first. @param key of one thing, or null for all */
+    /**
+     * Returns the versions, oldest first.
+     *
+     * @param key the key of one model, form or table, or null for all
+     */
     public List<Version> of(@Nullable String key) {
         return jdbc.sql(ALL)
                 .param("key", key)

@@ -14,8 +14,8 @@ import org.camunda.bpm.engine.impl.pvm.process.ActivityImpl;
 import org.camunda.bpm.engine.impl.util.ClockUtil;
 
 /**
- * Timers that ask once more for their date before they close anything: what the engine keeps is a copy, and the aggregate that the
- * model asks has the date itself. Cycles have none, and whoever runs a job by hand wants it now.
+ * Timer job handlers that re-evaluate the due date before firing, because the engine holds only a copy of the aggregate's
+ * date. Repeating timers and jobs run by hand are not checked.
  */
 final class DueTimers {
 

@@ -9,8 +9,8 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Takes over from the engine what anybody reads of processes that ended, and lets it forget them: its own rows take several times the
- * room. Whoever reads {@code engine_process} and {@code engine_step} finds the same in either place.
+ * Moves the history of ended processes from the engine's tables to compact ones, which need a fraction of the space.
+ * {@code engine_process} and {@code engine_step} return the same data before and after.
  */
 @Component
 public class EndedProcesses {
@@ -24,9 +24,9 @@ public class EndedProcesses {
     }
 
     /**
-     * Those that ended longest ago, all in one transaction; none while another copy of Hito does the same.
+     * Archives the processes that ended longest ago, in one transaction. Does nothing while another instance is archiving.
      *
-     * @return how many
+     * @return how many were archived
      */
     @Transactional
     public int takeOver(Instant endedBefore, int most) {
@@ -57,7 +57,7 @@ public class EndedProcesses {
                         """)
                 .param(processes)
                 .update();
-        // in the order of processes, so that a diagram finds its steps side by side
+        // Ordered by process, so that the steps of one diagram are stored together.
         jdbc.sql(
                         """
                         INSERT INTO engine_kept_step (reached, gone, number, state, id, process, key, element, type, called)

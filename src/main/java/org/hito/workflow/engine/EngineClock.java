@@ -5,7 +5,7 @@ import org.camunda.bpm.engine.impl.util.ClockUtil;
 import org.hito.platform.MovableClock;
 import org.springframework.stereotype.Component;
 
-/** Makes the engine's clock, which is one for the whole JVM, follow the application's. */
+/** Synchronises the engine's JVM-wide clock with the application's clock. */
 @Component
 class EngineClock {
 

@@ -8,7 +8,10 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.stereotype.Component;
 
-/** The engine is well when it answers from its tables; the starter's own indicators do not exist on Spring Boot 4. */
+/**
+ * Reports the engine as healthy if it can read its tables. The Camunda starter's own indicators do not exist on Spring Boot
+ * 4.
+ */
 @Component
 class EngineHealthIndicator implements HealthIndicator {
 

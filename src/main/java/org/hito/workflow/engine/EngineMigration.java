@@ -4,7 +4,7 @@ import org.flywaydb.core.api.MigrationVersion;
 import org.flywaydb.core.api.migration.JavaMigration;
 import org.jspecify.annotations.Nullable;
 
-/** A step of the schema about the engine's own tables, which no file of SQL can say. */
+/** The base class of Flyway migrations of the engine's tables that cannot be written as SQL files. */
 abstract class EngineMigration implements JavaMigration {
 
     private final String version;

@@ -4,7 +4,7 @@ import java.util.Set;
 import org.camunda.bpm.engine.ProcessEngineConfiguration;
 import org.springframework.boot.sql.init.dependency.AbstractBeansOfTypeDependsOnDatabaseInitializationDetector;
 
-/** The engine waits for the migrations, because its tables come from them. */
+/** Makes the engine start after the database migrations, which create its tables. */
 class EngineNeedsTables extends AbstractBeansOfTypeDependsOnDatabaseInitializationDetector {
 
     @Override

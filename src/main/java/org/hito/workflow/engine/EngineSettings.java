@@ -17,7 +17,10 @@ import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
-/** How the engine runs, as far as {@code application.yaml} has no setting for it: few tables, few doors, patient retries. */
+/**
+ * The engine configuration that {@code application.yaml} cannot express: minimal features and history, restrictions on what
+ * models may call, and job retries.
+ */
 @Component
 @Order(Ordering.DEFAULT_ORDER + 1)
 class EngineSettings extends AbstractCamundaConfiguration {
@@ -67,14 +70,13 @@ class EngineSettings extends AbstractCamundaConfiguration {
         engine.setHistoryEventHandler(new WrittenSteps(() -> beans.getBean(Trail.EngineHistory.class)));
         engine.setHistoryEventProducer(new EventsOfSteps());
         engine.setEnforceHistoryTimeToLive(true);
-        // nothing goes before EndedProcesses has taken over what is read of it, and so no day of removal is written
-        // either
+        // Nothing may be deleted before {@link EndedProcesses} has archived it, so no removal time is written either.
         engine.setHistoryCleanupEnabled(false);
         engine.setHistoryCleanupStrategy(ProcessEngineConfiguration.HISTORY_CLEANUP_STRATEGY_END_TIME_BASED);
         engine.setHistoryRemovalTimeStrategy(ProcessEngineConfiguration.HISTORY_REMOVAL_TIME_STRATEGY_NONE);
     }
 
-    /** Whoever can deploy a model must not be able to call what it likes. */
+    /** A person who can deploy a model must not be able to call arbitrary code. */
     private void doors(SpringProcessEngineConfiguration engine) {
         engine.setBeans(new ModelBeans(beans));
         engine.setEnableExpressionsInAdhocQueries(false);

@@ -6,7 +6,7 @@ import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.datasource.init.ScriptUtils;
 import org.springframework.stereotype.Component;
 
-/** The first migration: the engine's own create scripts from its jar, so that tables and engine are of one release. */
+/** The first migration. It runs the create scripts from the engine's jar, so that the tables match the engine's version. */
 @Component
 public class EngineTables extends EngineMigration {
 

@@ -4,7 +4,10 @@ import org.camunda.bpm.engine.impl.context.Context;
 import org.camunda.bpm.engine.impl.history.producer.CacheAwareHistoryEventProducer;
 import org.camunda.bpm.engine.impl.persistence.entity.ProcessDefinitionEntity;
 
-/** Takes the definition of a step from those that were read before, as {@link KnownDefinitions} does for the rest of the engine. */
+/**
+ * Produces history events with process definitions from the deployment cache, as {@link KnownDefinitions} does for the rest
+ * of the engine.
+ */
 class EventsOfSteps extends CacheAwareHistoryEventProducer {
 
     @Override

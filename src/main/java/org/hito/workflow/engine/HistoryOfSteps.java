@@ -6,8 +6,8 @@ import org.camunda.bpm.engine.impl.history.event.HistoryEventTypes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The engine's history for pictures: process instances and the steps they took. Who did a task and when is kept by the inbox,
- * so the engine's copy of it, three statements a task, is not written.
+ * A history level that records only process instances and their steps, for diagrams. The task list stores who did a task and
+ * when, so the engine's task history (three statements per task) is not written.
  */
 class HistoryOfSteps implements HistoryLevel {
 

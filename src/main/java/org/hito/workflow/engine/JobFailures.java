@@ -6,7 +6,7 @@ import org.camunda.bpm.engine.impl.jobexecutor.DefaultFailedJobCommandFactory;
 import org.camunda.bpm.engine.impl.persistence.entity.JobEntity;
 import org.jspecify.annotations.Nullable;
 
-/** A timer that was woken too early sleeps on, and that is no failed try. */
+/** Reschedules a timer that fired too early, without counting a failed attempt. */
 class JobFailures extends DefaultFailedJobCommandFactory {
 
     @Override
@@ -19,7 +19,7 @@ class JobFailures extends DefaultFailedJobCommandFactory {
         return super.getCommand(job, failure);
     }
 
-    @SuppressWarnings("NullAway") // commands of the engine answer null
+    @SuppressWarnings("NullAway") // Engine commands return null.
     private static @Nullable Object sleepOn(CommandContext context, String id, NotYetDue early) {
         JobEntity job = context.getJobManager().findJobById(id);
         if (job != null) {

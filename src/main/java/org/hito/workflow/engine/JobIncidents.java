@@ -10,7 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 
-/** Puts on record that a step was tried for the last time; {@link StuckJobs} tells who hangs on it. */
+/** Logs and audits a job that has failed its last retry. {@link StuckJobs} shows who is affected. */
 class JobIncidents extends DefaultIncidentHandler {
 
     private static final Logger LOG = LoggerFactory.getLogger(JobIncidents.class);

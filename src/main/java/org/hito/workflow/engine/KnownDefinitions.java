@@ -6,8 +6,8 @@ import org.camunda.bpm.engine.impl.persistence.entity.ProcessDefinitionManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A definition never changes once it is deployed, and none is ever suspended, so one that was read is not read again with each
- * command.
+ * Serves process definitions from the deployment cache instead of reloading them for each command. Definitions never change
+ * and are never suspended.
  */
 class KnownDefinitions extends ProcessDefinitionManager {
 

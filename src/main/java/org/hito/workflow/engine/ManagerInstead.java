@@ -5,9 +5,9 @@ import org.camunda.bpm.engine.impl.interceptor.Session;
 import org.camunda.bpm.engine.impl.interceptor.SessionFactory;
 
 /**
- * Gives each command a manager of ours where the engine looks for its own.
+ * A session factory that replaces one of the engine's managers with Hito's own.
  *
- * @param type by which the engine asks for it
+ * @param type the type by which the engine looks it up
  */
 record ManagerInstead(Class<? extends Session> type, Supplier<? extends Session> ours) implements SessionFactory {
 

@@ -13,8 +13,8 @@ import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * The beans that a model can reach, by name, and no other: {@code *Delegate} in a {@code process} package and every
- * {@link ModelBean}. Looked up when a model asks for one, because the engine is made before them.
+ * The allowlist of beans that model expressions may call by name: each {@code *Delegate} in a {@code process} package and
+ * every {@link ModelBean}. They are looked up lazily, because the engine is created before them.
  */
 class ModelBeans extends AbstractMap<Object, Object> {
 

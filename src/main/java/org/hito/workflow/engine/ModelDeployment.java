@@ -121,7 +121,7 @@ public class ModelDeployment implements SmartLifecycle {
         LOG.info("Deployed {} models and forms", models.size());
     }
 
-    /** Forms outside the supported subset stop the deployment, all that is wrong told at once. */
+    /** Rejects the deployment if forms use unsupported features, and reports all problems at once. */
     private static void check(Map<String, byte[]> models) {
         List<String> problems = new ArrayList<>();
         // RegionSource has checked the regional forms, and tolerates those that are already deployed.
@@ -146,7 +146,7 @@ public class ModelDeployment implements SmartLifecycle {
         return HexFormat.of().formatHex(digest.digest());
     }
 
-    /** Hands on, piece by piece, what the hash of a deployment is made of. */
+    /** Passes the bytes that make up a deployment's hash to the consumer, piece by piece. */
     static void hashed(SortedMap<String, byte[]> models, Consumer<byte[]> hash) {
         models.forEach((name, content) -> {
             hash.accept((name + "\n" + content.length + "\n").getBytes(StandardCharsets.UTF_8));

@@ -11,7 +11,7 @@ import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.hito.workflow.engine.Models.Part;
 import org.jspecify.annotations.Nullable;
 
-/** What a diagram says, without its picture: enough to tell one version from another. */
+/** Extracts the elements of a BPMN model without its layout, for comparing versions. */
 final class ModelOutline {
 
     private ModelOutline() {}

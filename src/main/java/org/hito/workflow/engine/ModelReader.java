@@ -15,8 +15,8 @@ import org.camunda.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 import org.xml.sax.SAXException;
 
 /**
- * Reads models and holds them against the schema of BPMN as the engine does, which for each model reads that schema anew: it takes
- * longer than the model. Here it is read once.
+ * A BPMN parser that loads the XML schema once. The engine's own parser reloads it for each model, which takes longer than
+ * parsing the model.
  */
 final class ModelReader extends BpmnParser {
 
@@ -34,7 +34,7 @@ final class ModelReader extends BpmnParser {
                 .forEach(it -> it.setBpmnParser(new ModelReader(it.getBpmnParser(), engine)));
     }
 
-    /** Without a place of the schema, which the engine would read and Java refuses beside one that is ready. */
+    /** Clears the schema location: the engine would load it, and Java rejects it alongside a preloaded schema. */
     @Override
     public BpmnParse createParse() {
         BpmnParse parse = super.createParse();
@@ -44,7 +44,7 @@ final class ModelReader extends BpmnParser {
 
     @Override
     protected void enableSchemaValidation(boolean enable) {
-        // what the engine would set here holds for all parsers of this thread; this one has a factory of its own
+        // The engine's setting would affect all parsers of this thread; this parser has its own factory.
     }
 
     @Override

@@ -23,7 +23,7 @@ import org.hito.workflow.engine.Processes.ProcessNode;
 import org.hito.workflow.region.ConnectedModel;
 import org.jspecify.annotations.Nullable;
 
-/** Reads from a model what people need for following it. */
+/** Derives from a BPMN model the steps and paths that are shown to users. */
 final class ModelSteps {
 
     private ModelSteps() {}
@@ -58,7 +58,7 @@ final class ModelSteps {
         return node.chose(gateway.getId(), ways, flow.getTarget().getId());
     }
 
-    /** @param answer id of the last named flow on the way, or null */
+    /** @param answer the id of the last named flow on the path, or null */
     record Ahead(String element, @Nullable String answer) {}
 
     static List<Ahead> following(BpmnModelInstance model, String element) {
@@ -67,7 +67,7 @@ final class ModelSteps {
                 .toList();
     }
 
-    /** Named ends to which an answer leads; one that comes by itself tells nothing. */
+    /** Returns the named end events reached through a gateway's answer. Ends that are reached unconditionally are left out. */
     static List<Ahead> ends(BpmnModelInstance model, String element) {
         return ahead(model, element).stream()
                 .filter(it -> it.answer() != null
@@ -99,7 +99,7 @@ final class ModelSteps {
         }
     }
 
-    /** @param element where to begin, or null for where the process does */
+    /** @param element the element to start from, or null for the start event */
     static List<String> ordinaryWay(BpmnModelInstance model, @Nullable String element) {
         List<FlowNode> nodes = element == null
                 ? model.getModelElementsByType(StartEvent.class).stream()

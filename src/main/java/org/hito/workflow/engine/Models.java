@@ -3,22 +3,22 @@ package org.hito.workflow.engine;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Deployed models as people read them. */
+/** Reads deployed BPMN models for display: diagrams, labels and steps. */
 public interface Models {
 
-    /** BPMN XML of the latest version with labels in the asked language; empty for an unknown process. */
+    /** Returns the BPMN XML of the latest version with labels in the given language; empty for an unknown process. */
     Optional<String> xml(String process, Locale locale);
 
-    /** The same of one version, as it was deployed; empty if there never was one. */
+    /** Returns the BPMN XML of one deployed version; empty if it does not exist. */
     Optional<String> xml(String process, int version, Locale locale);
 
     /**
-     * An element of a diagram, as far as it says what is done.
+     * An element of a diagram, without its layout.
      *
-     * @param name null where it has none
-     * @param doneBy roles that have the task
-     * @param leadsTo form of the task, or model that is called
-     * @param after ids of the elements that come directly before
+     * @param name null if it has none
+     * @param doneBy the roles that the task is assigned to
+     * @param leadsTo the task's form, or the called model
+     * @param after the ids of the directly preceding elements
      */
     record Part(
             String id,
@@ -27,22 +27,22 @@ public interface Models {
             @org.jspecify.annotations.Nullable String leadsTo,
             java.util.List<String> after) {}
 
-    /** What one version of a model says, in the language in which it was drawn; nothing if there never was one. */
+    /** Returns the elements of one version of a model, untranslated; empty if the version does not exist. */
     java.util.List<Part> outline(String process, int version);
 
     /** The label of an element in the newest version that has it, or else its id. */
     String label(String process, String elementId, Locale locale);
 
-    /** What an element is called in the version of the process that an instance runs with. */
+    /** Returns an element's label in one version of a process. */
     String labelIn(String processDefinitionId, String elementId, Locale locale);
 
     /** Keys of all processes. */
     java.util.List<String> processes();
 
-    /** What a process is called; its id where it has no name. */
+    /** Returns a process's name, or its id if it has none. */
     String name(String process, Locale locale);
 
-    /** A step that people know: a task, a call, an event, without gateways and flows. */
+    /** A step that is shown to users: a task, call or event, but no gateway or flow. */
     record Step(String id, String name, Kind kind, @org.jspecify.annotations.Nullable String calls) {}
 
     enum Kind {
@@ -51,7 +51,7 @@ public interface Models {
         CALL,
         EVENT;
 
-        /** Whether people do something there. */
+        /** Whether the step involves work by people. */
         public boolean human() {
             return this == TASK || this == CALL;
         }
@@ -70,28 +70,28 @@ public interface Models {
     Optional<String> latestId(String process);
 
     /**
-     * A step that people do next.
+     * A step that users do next.
      *
-     * @param when the answer of the gateway that leads there, or null where there is no question
+     * @param when the gateway's answer that leads there, or null if there is no gateway
      */
     record Next(String name, @org.jspecify.annotations.Nullable String when) {}
 
     /** The tasks and calls that come next after an element, past gateways and automatic steps; none at the end. */
     java.util.List<Next> following(String processDefinitionId, String elementId, Locale locale);
 
-    /** The ends that answers lead to from an element without anybody doing anything more. */
+    /** Returns the end events that gateway answers lead to from an element without further user tasks. */
     java.util.List<Next> ends(String processDefinitionId, String elementId, Locale locale);
 
     /**
-     * Ids of the tasks from an element to the end, itself included, if every question is answered as it usually is.
+     * Returns the ids of the tasks from an element (inclusive) to the end, taking the usual path at each gateway.
      *
-     * @param elementId of an element, or null for the beginning
+     * @param elementId an element's id, or null for the start
      */
     java.util.List<String> ordinaryWay(String processDefinitionId, @org.jspecify.annotations.Nullable String elementId);
 
-    /** Ids of the flows on which a token went. */
+    /** Returns the ids of the sequence flows that were taken. */
     java.util.List<String> flowsWalked(Processes.ProcessNode node);
 
-    /** What the documentation of an element tells the person doing it; empty text where there is none. */
+    /** Returns an element's documentation as instructions for the user, or an empty string. */
     String documentation(String processDefinitionId, String elementId, Locale locale);
 }

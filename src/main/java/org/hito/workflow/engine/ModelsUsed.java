@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** By which versions of models and forms something was worked on. */
+/** Finds the versions of the models and forms that given processes used. */
 @Component
 public class ModelsUsed {
 
@@ -24,13 +24,13 @@ public class ModelsUsed {
         this.forms = forms;
     }
 
-    /** @param task id of a step of people that was reached, or null */
+    /** @param task the id of a user task that was reached, or null */
     private record Reached(String definition, String reference, @Nullable String task) {}
 
     /**
-     * Of the processes with these business keys, the models that they follow and the forms of the steps that they reached, and the
-     * models that called them. Each as entries of the trail name it, {@code key:version}.
-     * The keys are those of votes, which are never migrated. A caller counts with the model that it followed when the vote began.
+     * Returns the models of the processes with these business keys, the forms of the steps that they reached, and the models
+     * that called them. Each is {@code key:version}, as in audit entries. The keys are those of votes, which are never
+     * migrated. A caller is listed with the model that it followed when the vote began.
      */
     public SortedSet<String> of(Collection<String> businessKeys) {
         SortedSet<String> references = new TreeSet<>();

@@ -17,11 +17,14 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.stereotype.Component;
 
-/** Turns what the engine has written in the zones of its machines into UTC, in which it writes and reads from now on. */
+/**
+ * A migration that converts the engine's timestamps from the servers' local time zones to UTC, which the engine uses from
+ * then on.
+ */
 @Component
 public class MomentsInUtc extends EngineMigration {
 
-    /** Of a day to come: its zone is the one in which the row was made. */
+    /** Columns that hold future times. Their zone is the one in which the row was created. */
     private static final Set<String> AHEAD = Set.of("duedate_", "due_date_", "follow_up_date_", "lock_exp_time_");
 
     private static final String MADE = "create_time_";
@@ -38,7 +41,7 @@ public class MomentsInUtc extends EngineMigration {
         this(List.of(ZoneOffset.UTC));
     }
 
-    /** @param likely zones that the machine may have had, the first one where no row tells */
+    /** @param likely the zones that the server may have had; the first is used if the data give no hint */
     public MomentsInUtc(List<ZoneId> likely) {
         super("240", "engine moments in utc");
         this.likely = likely;
@@ -65,7 +68,7 @@ public class MomentsInUtc extends EngineMigration {
         return AHEAD.contains(column) && columns.contains(MADE) ? MADE : column;
     }
 
-    /** Every column of the engine that holds a moment without a zone, by table. */
+    /** Returns the engine's timestamp columns without a time zone, by table. */
     private static Map<String, List<String>> moments(Statement statement) throws SQLException {
         Map<String, List<String>> columns = new LinkedHashMap<>();
         try (ResultSet found = statement.executeQuery(

@@ -4,7 +4,7 @@ import javax.script.ScriptEngine;
 import javax.script.ScriptEngineManager;
 import org.camunda.bpm.engine.impl.scripting.engine.ScriptEngineResolver;
 
-/** There is no script language in a model, not even those that a library happens to bring along. */
+/** Disables all script languages in models, including any that a library provides. */
 class NoScripts implements ScriptEngineResolver {
 
     @Override

@@ -2,7 +2,7 @@ package org.hito.workflow.engine;
 
 import java.util.Date;
 
-/** A timer was woken before its day; nothing has happened, and it waits on. */
+/** Thrown when a timer fires before its due date. Nothing has changed, and the timer is rescheduled. */
 class NotYetDue extends RuntimeException {
 
     private final long due;

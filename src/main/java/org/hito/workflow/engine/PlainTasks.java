@@ -6,8 +6,8 @@ import org.camunda.bpm.engine.impl.persistence.entity.TaskEntity;
 import org.camunda.bpm.engine.impl.persistence.entity.TaskManager;
 
 /**
- * Hito's tasks have no tasks below them, no variables and no people of their own in the engine, and a step has one task at a time.
- * The engine would ask for each of these whenever a task ends; the first of them reads all tasks that are open.
+ * A task manager that skips the engine's queries for subtasks, task variables and identity links when a task ends; the first
+ * of these scans all open tasks. Hito's tasks have none of them, and a step has one task at a time.
  */
 class PlainTasks extends TaskManager {
 
@@ -19,7 +19,7 @@ class PlainTasks extends TaskManager {
         }
     }
 
-    /** A step whose task has just ended asks for its tasks, to take this one out of them. */
+    /** The engine calls this after a task ends, only to remove that task from its execution. */
     @Override
     public List<TaskEntity> findTasksByExecutionId(String execution) {
         List<TaskEntity> ended = new ArrayList<>();

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Reads how processes hang together and where their tokens are: two statements for any tree. */
+/** Loads a tree of process instances and their token positions, with two SQL statements for any tree. */
 @Component
 public class ProcessTree {
 
@@ -27,7 +27,7 @@ public class ProcessTree {
         this.jdbc = jdbc;
     }
 
-    /** The roots are found first: no join follows an index into what processes were on an earlier day. */
+    /** The roots are selected first, because in an as-of view a join would not use an index. */
     List<ProcessNode> of(String rootProcess, String businessKey) {
         List<Row> rows = rows(
                 PROCESSES
@@ -40,7 +40,7 @@ public class ProcessTree {
         return roots(rows, true);
     }
 
-    /** Processes of that key alone, without what they called. */
+    /** Returns the instances with this business key, without those that they called. */
     List<ProcessNode> single(String process, String businessKey) {
         List<Row> rows =
                 rows(PROCESSES + "WHERE p.about = ? AND p.key = ? ORDER BY p.begun, p.id", businessKey, process);

@@ -8,21 +8,21 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The few calls into the engine that use cases make. Everything runs in the caller's transaction. Processes are named by
- * their business key, which is the id of the aggregate that they move.
+ * The facade through which use cases call the process engine. Everything runs in the caller's transaction. A process is
+ * identified by its business key, which is the id of its aggregate.
  */
 public interface Processes {
 
     /** Starts the latest version of a process. */
     void start(String process, String businessKey, Map<String, Object> facts);
 
-    /** Starts the latest version of a process at one of its elements: what lies before it has happened elsewhere. */
+    /** Starts the latest version of a process at one of its elements, skipping steps that happened elsewhere. */
     void startAt(String element, String process, String businessKey, Map<String, Object> facts);
 
-    /** Tells the process of that key what has happened; false where nothing waits for it. */
+    /** Sends a BPMN message to the process with this business key. Returns false if nothing is waiting for it. */
     boolean tell(String message, String process, String businessKey, Map<String, Object> facts);
 
-    /** Ends the instances of those keys behind which no other process waits; their tasks are gone. What others called ends with them. */
+    /** Ends the root instances with these business keys and deletes their tasks. A called instance ends only with its caller. */
     void end(String process, Collection<String> businessKeys);
 
     /**
@@ -50,7 +50,7 @@ public interface Processes {
     /** Activates what {@link #suspendAll} has suspended. */
     void activateAll(String rootProcess, String businessKey);
 
-    /** Moves the open timer at an element; nothing happens where none is open. */
+    /** Changes the due date of the open timer at an element. Does nothing if there is none. */
     void moveTimer(String process, String businessKey, String elementId, Instant due);
 
     /** All processes that ever ran for a key and everything that they called, newest root last. */
@@ -60,10 +60,10 @@ public interface Processes {
      * A process instance in its tree.
      *
      * @param state ACTIVE, SUSPENDED, COMPLETED or CANCELLED
-     * @param activeElements element ids that hold a token now
-     * @param finishedElements element ids that were left
+     * @param activeElements the ids of the elements that hold a token now
+     * @param finishedElements the ids of the elements that were left
      * @param visits when each element was reached and left
-     * @param order every element that was reached, again and again, in the order of reaching
+     * @param order every element that was reached, in order and with repetitions
      */
     record ProcessNode(
             String id,
@@ -79,8 +79,8 @@ public interface Processes {
             List<ProcessNode> children) {
 
         /**
-         * Whether a token has gone from one element to the next. The engine keeps no record of flows: one that leads back was
-         * taken only if its target was entered again after its source had been left.
+         * Whether a token moved from one element to the next. The engine does not record flows, so a backward flow counts as
+         * taken only if its target was entered again after its source was left.
          */
         public boolean went(String from, String to) {
             Visits source = visits.get(from);
@@ -91,7 +91,10 @@ public interface Processes {
                     && !target.lastEntered().isBefore(source.firstLeft());
         }
 
-        /** Whether a gateway that takes one way took the one to this element: of all its ways it was the next to be entered. */
+        /**
+         * Whether an exclusive gateway chose the path to this element, that is, whether it was the next of the gateway's
+         * targets to be entered.
+         */
         public boolean chose(String gateway, Collection<String> ways, String element) {
             boolean passed = false;
             for (String entered : order) {
@@ -107,7 +110,7 @@ public interface Processes {
         }
     }
 
-    /** @param firstLeft null while it has not been left once */
+    /** @param firstLeft null if the element has never been left */
     record Visits(Instant lastEntered, @Nullable Instant firstLeft) {
 
         Visits and(Visits later) {
@@ -115,6 +118,6 @@ public interface Processes {
         }
     }
 
-    /** Where a process stands in the tree of another, by its business key: for "where am I" on a task. */
+    /** Returns the process instance with this business key, used to show a task's position in its process. */
     Optional<ProcessNode> node(String process, String businessKey);
 }

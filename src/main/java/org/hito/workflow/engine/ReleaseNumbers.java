@@ -2,7 +2,7 @@ package org.hito.workflow.engine;
 
 import java.util.Map;
 
-/** The module that manages releases implements this. */
+/** Supplies the numbers of model releases. The module that manages releases implements it. */
 public interface ReleaseNumbers {
 
     /** The number of the release of each deployment, by the deployment's id. */

@@ -28,8 +28,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Where the trail holds what forms, models and decision tables are, each version by its SHA-256. Earlier versions of Hito entered one hash for
- * all that was deployed together: what still has it is sealed piece by piece at the next start.
+ * Records the SHA-256 hash of each deployed version of a form, model or decision table in the audit log ("sealing"), and
+ * compares the deployments with those hashes. Earlier versions of Hito logged one hash per deployment; deployments that
+ * still match it are sealed file by file at the next start.
  */
 @Component
 class SealedModels implements RecordDeclaration {
@@ -45,7 +46,7 @@ class SealedModels implements RecordDeclaration {
     private static final String PAGE = "/versions";
     private static final String ONE = PAGE + "?of=";
 
-    /** What entries name by key and version, as {@link DeployedSources} finds it. */
+    /** The current hash of each file that audit entries name by key and version, as {@link DeployedSources} finds it. */
     private static final String STANDING =
             """
             SELECT d.deployment_id_ AS deployment, d.key_ || ':' || d.version_ AS model, encode(sha256(b.bytes_), 'hex') AS sha256
@@ -58,7 +59,7 @@ class SealedModels implements RecordDeclaration {
               AND (CAST(:deployment AS text) IS NULL OR d.deployment_id_ = :deployment)
             """;
 
-    /** By the rule of {@link ModelDeployment}. */
+    /** The hash of each whole deployment, calculated as in {@link ModelDeployment}. */
     private static final String TOGETHER =
             """
             SELECT p.id_, p.source_, encode(sha256(string_agg(
@@ -86,13 +87,13 @@ class SealedModels implements RecordDeclaration {
                 .checkedBy(this::others));
     }
 
-    /** @param seq of the entry that says it */
+    /** @param seq the sequence number of the audit entry that holds the hash */
     private record Told(String sha256, long seq, String deployment) {}
 
-    /** @param said by the engine's own table, when it was deployed */
+    /** @param said the hash that the engine's table stored at deployment */
     private record Whole(String deployment, @Nullable String said, @Nullable String sha256) {}
 
-    /** What the trail says of versions, and of which deployments. */
+    /** The version hashes in the audit log, and the deployments that they cover. */
     private record Sealed(Map<String, Told> models, List<String> deployments) {}
 
     /** Seals a deployment of the running transaction, whose audit entry cannot be read before the commit. */
@@ -150,9 +151,9 @@ class SealedModels implements RecordDeclaration {
     }
 
     /**
-     * What was deployed together and is not what was entered then, of which no single version can be told.
+     * Finds deployments that no longer match their logged hash, where the difference cannot be traced to one file.
      *
-     * @param told deployments that are left out, as one of their versions says more
+     * @param told deployments to skip, because a difference in one of their files is already reported
      */
     private List<Difference> together(Collection<String> told, Collection<String> sealed) {
         Map<String, Told> together = together();
@@ -173,7 +174,7 @@ class SealedModels implements RecordDeclaration {
                 .toList();
     }
 
-    /** So that both values tell which version they are of. */
+    /** Adds the model's key and version to the hash, so that a reported difference names them. */
     private String named(String model, String sha256) {
         return json.writeValueAsString(Map.of(model, sha256));
     }
@@ -198,7 +199,7 @@ class SealedModels implements RecordDeclaration {
         return new Sealed(models, deployments);
     }
 
-    /** Hashes of all that was ever deployed together. */
+    /** Returns the logged hashes of all whole deployments. */
     private Map<String, Told> together() {
         Map<String, Told> all = new HashMap<>();
         told(AuditStream.SYSTEM, "model.deployed", (seq, data) -> {
@@ -208,7 +209,7 @@ class SealedModels implements RecordDeclaration {
         return all;
     }
 
-    /** An entry that somebody has spoilt says nothing; it is named with its history. */
+    /** Skips corrupted entries; the check of their audit stream reports them. */
     private void told(AuditStream stream, String event, BiConsumer<Long, JsonNode> reader) {
         jdbc.sql(
                         """
@@ -225,7 +226,7 @@ class SealedModels implements RecordDeclaration {
                 });
     }
 
-    /** By deployment, SHA-256 by key and version; nothing where the file is gone. */
+    /** Returns the SHA-256 of each file, by deployment and then by key and version. A missing file has no hash. */
     private Map<String, Map<String, String>> standing(@Nullable String asked, @Nullable String deployment) {
         Map<String, Map<String, String>> found = new HashMap<>();
         jdbc.sql(STANDING)
@@ -239,7 +240,7 @@ class SealedModels implements RecordDeclaration {
         return found;
     }
 
-    /** @param but deployments that are not asked for */
+    /** @param but the deployments to exclude */
     private List<Whole> whole(Collection<String> but) {
         return jdbc.sql(TOGETHER)
                 .param("name", ModelDeployment.NAME)

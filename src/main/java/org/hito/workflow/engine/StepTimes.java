@@ -11,13 +11,13 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** How long processes stayed at each of their steps, and how many stand there now. */
+/** Measures how long process instances stayed at each step, and how many are waiting there now. */
 @Component
 public class StepTimes {
 
     /**
-     * Only at these anything is awaited; all others are passed at once, and so is an event behind a gateway at which it was awaited.
-     * What was cancelled tells nothing about how long it takes; the engine calls such a gateway cancelled by its event. Indexes
+     * The steps at which a process waits. All others take no time, including an event after the gateway that waited for it.
+     * Cancelled steps are left out, except such a gateway, which the engine marks as cancelled by its event. The indexes
      * {@code engine_awaited} and {@code engine_kept_awaited} have the same condition.
      */
     static final String IS_AWAITED =
@@ -36,7 +36,7 @@ public class StepTimes {
                SELECT id FROM engine_process WHERE about = ANY (:keys) AND caller IS NULL))))
             """;
 
-    /** Of each step of a model those that can be among the longest of all, each found by its index; of equally long ones any will do. */
+    /** Selects, by index, each step's candidates for the longest stays overall. Ties are broken arbitrarily. */
     private static final String LONGEST_OF_EACH =
             """
              FROM (
@@ -52,7 +52,7 @@ public class StepTimes {
                    ORDER BY a.reached, a.id LIMIT :limit)) stay) a
             """;
 
-    /** Looks up the life of each of the few that are shown; a join would read all processes of an earlier day. */
+    /** Looks up the root process of only the few rows shown; in an as-of view a join would read all processes. */
     private static final String LONGEST =
             """
             WITH a AS MATERIALIZED (SELECT a.* %1$s %2$s),
@@ -67,10 +67,10 @@ public class StepTimes {
     private static final String OF_STEP = " AND a.element = :element";
 
     /**
-     * @param left how often the step was left
-     * @param median of those, or null where there is none
-     * @param waiting how often something stands there now
-     * @param since when the oldest of those was reached
+     * @param left how often the step was completed
+     * @param median the median duration of those, or null if there are none
+     * @param waiting how many instances are waiting there now
+     * @param since when the oldest of those arrived
      */
     public record Taken(
             String element,
@@ -81,10 +81,10 @@ public class StepTimes {
             @Nullable Instant since) {}
 
     /**
-     * One time at a step.
+     * One stay of a process instance at a step.
      *
-     * @param process instance that was there
-     * @param root process of the whole life, and its key
+     * @param process the instance
+     * @param root its root process, whose business key is {@code key}
      */
     public record Stay(
             String element, String process, String root, @Nullable String key, Instant from, @Nullable Instant until) {}
@@ -95,7 +95,7 @@ public class StepTimes {
         this.jdbc = jdbc;
     }
 
-    /** @param keys of whole lives, or null for all that ever ran */
+    /** @param keys the business keys of root processes, or null for all */
     public List<Taken> of(String process, @Nullable Collection<String> keys) {
         return asked(
                         """
@@ -119,7 +119,7 @@ public class StepTimes {
                 .list();
     }
 
-    /** The longest ones, with what waits now counted until the given moment. */
+    /** Returns the longest stays. Open ones are counted until the given time. */
     public List<Stay> longest(
             String process, @Nullable String element, @Nullable Collection<String> keys, Instant now, int limit) {
         String ofStep = element == null ? "" : OF_STEP;

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Steps that the process does by itself and has given up after the last try; whatever waits for them waits for ever. */
+/** Finds and retries the engine's jobs that have failed their last retry. Their processes are blocked until then. */
 @Component("stuckJobs")
 public class StuckJobs {
 
@@ -35,11 +35,11 @@ public class StuckJobs {
         this.clock = clock;
     }
 
-    /** @param reason what the last try said, a key of {@code i18n} or a sentence of some library */
+    /** @param reason the last failure: a message key of {@code i18n}, or a library's error text */
     public record StuckJob(
             String id, String process, String element, @Nullable Instant since, @Nullable String reason) {}
 
-    /** Longest first. */
+    /** Returns the stuck jobs, oldest first. */
     public List<StuckJob> all() {
         return jdbc.sql(STUCK + " ORDER BY i.incident_timestamp_, j.id_")
                 .query((row, n) -> new StuckJob(
@@ -51,7 +51,7 @@ public class StuckJobs {
                 .list();
     }
 
-    /** Whether the process of that key hangs on such a step. */
+    /** Whether a stuck job blocks the process with this business key. */
     public boolean hold(String process, Object businessKey) {
         return jdbc.sql(
                         """
@@ -64,7 +64,7 @@ public class StuckJobs {
                 .single();
     }
 
-    /** Gives a step all of its tries again, from now on. */
+    /** Resets a job's retries and makes it due now. */
     public void retry(String job) {
         if (all().stream().noneMatch(it -> it.id().equals(job))) {
             throw new NotFound("problem.job-not-found");

@@ -2,7 +2,7 @@ package org.hito.workflow.engine;
 
 import org.camunda.bpm.engine.delegate.DelegateTask;
 
-/** Told of every user task that the engine creates or deletes, inside its transaction. */
+/** A listener for every user task that the engine creates or deletes. It is called inside the engine's transaction. */
 public interface TaskWatcher {
 
     void created(DelegateTask task);

@@ -19,7 +19,10 @@ import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 import org.springframework.util.function.SingletonSupplier;
 
-/** Lets every {@link TaskWatcher} know of every user task; they are looked up late because the engine is made before them. */
+/**
+ * An engine plugin that attaches every {@link TaskWatcher} to every user task. The watchers are looked up lazily, because
+ * the engine is created before them.
+ */
 @Component
 @Order(Ordering.DEFAULT_ORDER + 2)
 class WatchedTasks extends AbstractCamundaConfiguration {

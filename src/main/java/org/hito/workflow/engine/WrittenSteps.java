@@ -10,8 +10,8 @@ import org.hito.workflow.history.HistoryValues;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Notes the end of a step without reading when it began. The engine does so to write how long it took beside both moments, and
- * whoever wants to know that takes one from the other. The audit log records every row that is written.
+ * Writes the engine's history rows and records each in the audit log. It ends a step without reading its start time: the
+ * engine does that only to store the duration, which can be calculated from the two times.
  */
 class WrittenSteps extends DbHistoryEventHandler {
 

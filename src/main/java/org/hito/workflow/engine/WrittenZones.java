@@ -12,14 +12,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * In which zones the engine has written, one after the other. The inbox keeps the creation of each task with its zone, the engine
- * that of the same task without: their difference tells.
+ * Infers the time zones in which the engine wrote its timestamps over time. It compares each task's creation time in the
+ * task list, which has a zone, with the engine's, which has none.
  */
 final class WrittenZones {
 
     private static final long QUARTER = Duration.ofMinutes(15).toSeconds();
 
-    /** @param from the first moment, as it was written */
+    /** @param from the start of the period, in the engine's local time */
     private record Spell(LocalDateTime from, ZoneId zone) {}
 
     private final List<Spell> spells;
@@ -28,7 +28,7 @@ final class WrittenZones {
         this.spells = spells;
     }
 
-    /** @param likely zones with that difference, in order: with them summer time is known, too */
+    /** @param likely candidate zones in order of preference; a matching zone also supplies daylight saving rules */
     static WrittenZones read(Connection database, List<ZoneId> likely) throws SQLException {
         List<Spell> spells = new ArrayList<>();
         try (Statement statement = database.createStatement();
@@ -62,7 +62,11 @@ final class WrittenZones {
         return spells.stream().allMatch(it -> it.zone.normalized().equals(ZoneOffset.UTC));
     }
 
-    /** SQL of a column in UTC. @param written the column that says when that was written */
+    /**
+     * Returns the SQL that converts a column to UTC.
+     *
+     * @param written the column that says when the value was written
+     */
     String inUtc(String column, String written) {
         StringBuilder sql = new StringBuilder();
         for (int i = spells.size() - 1; i > 0; i--) {

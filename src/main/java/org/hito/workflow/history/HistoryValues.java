@@ -44,7 +44,7 @@ public final class HistoryValues {
 
     private static final int UUID_LENGTH = 36;
 
-    /** {@code ActivityInstanceState.CANCELED}, the only state of a step that readers tell from the others. */
+    /** {@code ActivityInstanceState.CANCELED}, the only state of a step that readers distinguish from the others. */
     private static final int CANCELLED = 2;
 
     private HistoryValues() {}

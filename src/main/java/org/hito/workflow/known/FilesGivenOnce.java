@@ -12,8 +12,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * People attach a file once: where a field for files is left empty, those count that were attached in another field of the same
- * form, named by {@code properties.given}.
+ * Fills an empty file field with the files from another field of the same form, named by {@code properties.given}, so that
+ * users attach a file only once.
  */
 public final class FilesGivenOnce {
 
@@ -21,7 +21,7 @@ public final class FilesGivenOnce {
 
     private FilesGivenOnce() {}
 
-    /** @param sent as it came, of any shape; it stays as it is */
+    /** @param sent the raw submitted data, of any shape; it is not modified */
     public static ObjectNode in(FormSchema schema, ObjectNode sent) {
         ObjectNode all = sent.deepCopy();
         level(schema.fields())
@@ -38,7 +38,7 @@ public final class FilesGivenOnce {
         return all;
     }
 
-    /** Fields whose answers stand beside one another. */
+    /** Returns the fields whose answers are at the same JSON level. */
     private static Stream<FormField> level(List<FormField> fields) {
         return fields.stream().flatMap(it -> it.hasKey() ? Stream.of(it) : level(it.children()));
     }

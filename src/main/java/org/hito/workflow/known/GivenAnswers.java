@@ -4,9 +4,9 @@ import java.util.Optional;
 import java.util.UUID;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Whoever keeps the answers to some forms of an initiative. */
+/** Supplies the stored answers to some of an initiative's forms. */
 public interface GivenAnswers {
 
-    /** The newest answers to a form, empty if it was not filled in or is kept elsewhere. */
+    /** Returns the newest answers to a form; empty if it was not submitted or another source stores it. */
     Optional<ObjectNode> given(UUID initiative, String form);
 }

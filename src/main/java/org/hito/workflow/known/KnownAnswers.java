@@ -20,22 +20,25 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Finds what an earlier form of the initiative has asked already, where a field says so by {@code properties.from}. */
+/** Prefills a form with answers from the initiative's earlier forms, for fields that have {@code properties.from}. */
 @Component
 public class KnownAnswers {
 
-    /** Property of a field for files: those of another form can be chosen there, and nobody says that they serve but its reader. */
+    /**
+     * A file field's property: the files of another form are offered for selection, but not preselected, because only the
+     * user can say whether they fit.
+     */
     private static final String OFFERS = "offers";
 
     private static final int YEAR = 4;
     private static final Pattern DAY = Pattern.compile("\\d{4}-\\d{2}-\\d{2}");
 
     /**
-     * What a form can begin with.
+     * The values with which a form is prefilled.
      *
-     * @param data answers
-     * @param rows what each new row begins with, by path of the field
-     * @param told the same with the form it comes from, by path
+     * @param data the answers
+     * @param rows the initial values of each new row, by field path
+     * @param told the same values with the form that they come from, by path
      */
     public record Known(ObjectNode data, Map<String, JsonNode> rows, Map<String, FormView.Known> told) {}
 
@@ -47,12 +50,12 @@ public class KnownAnswers {
         this.json = json;
     }
 
-    /** @param title of a form in the reader's language, by its id */
+    /** @param title returns a form's title in the user's language, given its id */
     public Known of(FormSchema schema, UUID initiative, UnaryOperator<String> title) {
         Known known = new Known(json.createObjectNode(), new LinkedHashMap<>(), new HashMap<>());
         Search search = new Search(initiative, title, known);
         search.among(schema.fields(), false);
-        // an earlier form may let through what this one does not
+        // An earlier form may allow values that this one rejects.
         ObjectNode fitting = FormData.check(schema, known.data(), known.data(), FormData.Mode.DRAFT)
                 .data();
         known.told().keySet().removeIf(it -> !fitting.has(it) && !known.rows().containsKey(it));
@@ -124,7 +127,7 @@ public class KnownAnswers {
                     .orElse(MissingNode.getInstance());
         }
 
-        /** In a list the first row tells. */
+        /** In a list, the first row is used. */
         private static JsonNode at(JsonNode answers, String path) {
             JsonNode found = answers;
             for (String key : path.split("\\.")) {
@@ -133,7 +136,7 @@ public class KnownAnswers {
             return found;
         }
 
-        /** Each row of the other list, with what this one asks of it. */
+        /** Copies each row of the earlier list, with only the fields that this list has. */
         private ArrayNode rows(FormField list, JsonNode found) {
             ArrayNode rows = json.createArrayNode();
             for (JsonNode row : found) {
@@ -147,7 +150,7 @@ public class KnownAnswers {
             return rows;
         }
 
-        /** Of a date, the year where one is asked for. */
+        /** Converts a date to its year if the field is a number. */
         private JsonNode fitting(FormField field, JsonNode answer) {
             return field.type() == FieldType.NUMBER
                             && DAY.matcher(answer.asString("")).matches()

@@ -1,4 +1,4 @@
-/** What was answered before and is asked again: a form begins with it, says where it comes from, and takes another answer. */
+/** Prefills forms with answers from earlier forms. The form shows where each comes from, and the user can change it. */
 @NamedInterface("known")
 @NullMarked
 package org.hito.workflow.known;

@@ -15,7 +15,7 @@ import org.camunda.bpm.engine.impl.pvm.process.ScopeImpl;
 import org.camunda.bpm.engine.impl.util.xml.Element;
 import org.hito.workflow.region.TaskAssignment;
 
-/** A chamber's own process is about the same thing as its caller, and comes from the same release. */
+/** Gives a called process of the chamber its caller's business key, and takes it from the same release. */
 final class OwnCalls extends AbstractBpmnParseListener {
 
     private static final String INITIATIVE = "initiativeId";

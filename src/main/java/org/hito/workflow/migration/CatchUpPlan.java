@@ -20,8 +20,8 @@ import org.camunda.bpm.model.bpmn.instance.TimerEventDefinition;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
 
 /**
- * What an instance still has to catch up on: the tasks to be done, the conditions and tables that wait for their
- * answers, and the loops that those can choose. Everything else before the current step is passed over.
+ * The steps that a migrated instance still has to catch up on: the tasks to be done, the conditions and tables that wait for
+ * their answers, and the loops that those can choose. Everything else before the current step is skipped.
  */
 final class CatchUpPlan {
 

@@ -1,6 +1,6 @@
 package org.hito.workflow.migration;
 
-/** What happens to new steps that an initiative has already gone past. */
+/** The options for new steps that a migrated initiative has already passed. */
 public enum SkippedSteps {
     CATCH_UP,
     WAIVE

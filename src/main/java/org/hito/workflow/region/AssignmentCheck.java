@@ -142,7 +142,10 @@ public final class AssignmentCheck {
         return String.join(", ", TaskAssignment.rolesIn(process));
     }
 
-    /** Notices about groups and people that are not available. They need the database, so they are not part of the main check. */
+    /**
+     * Returns warnings about groups and people that are not available. They need the database, so they are not part of the
+     * main check.
+     */
     public static List<ModelFault> unavailable(
             Map<String, byte[]> files, Predicate<String> groupExists, Predicate<String> personExists) {
         List<ModelFault> notices = new ArrayList<>();

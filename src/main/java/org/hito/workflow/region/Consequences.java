@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.camunda.bpm.model.bpmn.instance.ManualTask;
 
-/** Notices about what a model may do, but whose effect its author may not expect. */
+/** Warns about model constructs that are allowed, but whose effect the author may not expect. */
 final class Consequences {
 
     private Consequences() {}

@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** English words of a region: what it gives, and nothing where its Spanish differs from that of Hito and it gives none. */
+/**
+ * Determines the English texts of a region's own models and forms. If the region changed a Spanish text without translating
+ * it, Hito's English text is not used.
+ */
 public final class EnglishOfRegion {
 
     private final Map<String, String> spanish = new HashMap<>();
@@ -34,7 +37,7 @@ public final class EnglishOfRegion {
         });
     }
 
-    /** Texts by key; an empty one says that there is none, and people read the Spanish one. */
+    /** Returns the English texts by key. An empty text means that there is no translation, and users see the Spanish one. */
     public static Map<String, String> texts(SortedMap<String, byte[]> standard, SortedMap<String, byte[]> region) {
         Map<String, String> before = new EnglishOfRegion(standard).spanish;
         Map<String, String> texts = new HashMap<>();
@@ -89,7 +92,7 @@ public final class EnglishOfRegion {
         return given;
     }
 
-    /** English that no text of the region asks for is a mistyped key. */
+    /** Reports English keys that match no text of the region, as they are probably mistyped. */
     static void check(SortedMap<String, byte[]> region, SortedMap<String, byte[]> all, List<ModelFault> faults) {
         if (given(region).isEmpty()) {
             return;

@@ -18,7 +18,10 @@ import org.springframework.util.StringUtils;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Holds a form to what Hito shows and reads: what comes with Hito is read by name, in reports and in later forms. */
+/**
+ * Checks that a chamber's form uses only supported features and keeps the standard fields, which reports and later forms
+ * read by name.
+ */
 final class FormCheck {
 
     private final ReleasedModels released;
@@ -31,7 +34,7 @@ final class FormCheck {
         this.faults = faults;
     }
 
-    /** Names of the classes that take the answers of a form. */
+    /** Returns the names of the record classes that receive form answers. */
     private static Set<String> records() {
         try {
             return Arrays.stream(new PathMatchingResourcePatternResolver()

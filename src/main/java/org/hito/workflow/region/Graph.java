@@ -15,7 +15,7 @@ import org.camunda.bpm.model.bpmn.instance.Process;
 import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
 import org.camunda.bpm.model.bpmn.instance.StartEvent;
 
-/** The ways through a diagram, without what stands in its event sub-processes. */
+/** The paths through a BPMN diagram, excluding its event sub-processes. */
 record Graph(List<FlowNode> nodes) {
 
     static Graph of(BpmnModelInstance model) {
@@ -29,10 +29,10 @@ record Graph(List<FlowNode> nodes) {
     }
 
     /**
-     * All that can be reached.
+     * Returns all reachable nodes.
      *
-     * @param closed nodes at which every way ends
-     * @param open flows that may be taken
+     * @param closed the nodes at which a path stops
+     * @param open the flows that may be taken
      */
     Set<FlowNode> reached(Collection<FlowNode> from, Predicate<FlowNode> closed, Predicate<SequenceFlow> open) {
         Set<FlowNode> seen = new HashSet<>();

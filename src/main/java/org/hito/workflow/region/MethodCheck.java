@@ -13,8 +13,8 @@ import org.camunda.bpm.model.bpmn.instance.ParallelGateway;
 import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
 
 /**
- * Holds the course of an initiative to the method, whatever else a region changes: each phase ends before the council, with evidence,
- * and can be returned; nobody gets past the funding.
+ * Checks that a region's lifecycle and phase models still follow the method: each phase ends with evidence before the
+ * council and can be returned, and funding cannot be bypassed.
  */
 final class MethodCheck {
 
@@ -29,7 +29,7 @@ final class MethodCheck {
     private static final String CONSULTATION = "ServiceTask_RequestOpinions";
     private static final String AGAIN = "round";
 
-    /** What a milestone is checked for before it is submitted, by phase. */
+    /** The check that must run before a milestone is submitted, by phase. */
     private static final Map<String, String> CHECKS = Map.of(
             "phase-mobilisation",
             "ServiceTask_CheckMobilisation",
@@ -118,7 +118,7 @@ final class MethodCheck {
         }
     }
 
-    /** No way leads to the goal without this station. */
+    /** Reports a fault if any path reaches the goal without passing this step. */
     private void must(String station, Predicate<FlowNode> goal) {
         if (reachedWithout(station).anyMatch(goal)) {
             refuse(null, "evidence", name(station));

@@ -22,12 +22,12 @@ import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 import org.jspecify.annotations.Nullable;
 
-/** Holds a process to what Hito can run and people can follow. */
+/** Checks that a chamber's BPMN process is one that Hito can run and users can follow. */
 final class ProcessCheck {
 
     private static final String CAMUNDA = "http://camunda.org/schema/1.0/bpmn";
 
-    /** Its form is that of the step which is done again. */
+    /** A placeholder for the form of whichever step is repeated. */
     private static final String ANY_FORM = "${stepForm}";
 
     private final String file;
@@ -35,7 +35,7 @@ final class ProcessCheck {
     private final Predicate<String> there;
     private final List<ModelFault> faults;
 
-    /** @param there whether there is a file of that name, of the region or of Hito */
+    /** @param there whether the region or Hito has a file of that name */
     ProcessCheck(String file, Vocabulary words, Predicate<String> there, List<ModelFault> faults) {
         this.file = file;
         this.words = words;
@@ -43,7 +43,7 @@ final class ProcessCheck {
         this.faults = faults;
     }
 
-    /** The model, or null where it cannot be read. */
+    /** Returns the model, or null if it cannot be parsed. */
     static @Nullable BpmnModelInstance read(String file, byte[] content, List<ModelFault> faults) {
         try {
             return Bpmn.readModelFromStream(new ByteArrayInputStream(content));

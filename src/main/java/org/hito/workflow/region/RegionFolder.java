@@ -10,10 +10,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The files of a region, by the names that files of Hito have: {@code bpmn/<module>/<id>.bpmn}, {@code forms/<module>/<id>.form}. */
+/** A region's own model files, named like Hito's: {@code bpmn/<module>/<id>.bpmn}, {@code forms/<module>/<id>.form}. */
 public record RegionFolder(SortedMap<String, byte[]> files, List<ModelFault> faults) {
 
-    /** English of models and of forms, by the keys of the files of the same names that come with Hito. */
+    /** The English translations of models and forms. They use the same keys as Hito's files of the same names. */
     public static final List<String> ENGLISH = List.of("i18n/models_en.properties", "i18n/forms_en.properties");
 
     private static final String MODEL =

@@ -6,10 +6,10 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What a region puts before the models of Hito or beside them. */
+/** Combines Hito's standard models with a region's own files, which replace or add to them. */
 public final class RegionModels {
 
-    /** Lies in a deployment that has models of a region and names them, a line each. */
+    /** A file in each deployment with regional models. It lists their names, one per line. */
     public static final String LIST = "region.txt";
 
     private final SortedMap<String, byte[]> standard;
@@ -20,7 +20,7 @@ public final class RegionModels {
         this.region = region;
     }
 
-    /** All that is deployed together. */
+    /** Returns all the files to deploy. */
     public SortedMap<String, byte[]> together() {
         SortedMap<String, byte[]> all = new TreeMap<>(standard);
         if (!region.isEmpty()) {
@@ -37,12 +37,12 @@ public final class RegionModels {
                 .toList();
     }
 
-    /** English by the keys of {@code i18n}; an empty text says that there is none. */
+    /** Returns the English texts by {@code i18n} key. An empty text means that there is no translation. */
     public Map<String, String> english() {
         return region.isEmpty() ? Map.of() : EnglishOfRegion.texts(standard, region);
     }
 
-    /** All that is wrong, at once. */
+    /** Returns all problems in the region's files. */
     public List<ModelFault> faults() {
         return new ReleaseCheck(standard, together()).faults(region);
     }

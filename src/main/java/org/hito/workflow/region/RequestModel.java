@@ -10,7 +10,7 @@ import org.camunda.bpm.model.bpmn.instance.Process;
 import org.camunda.bpm.model.bpmn.instance.StartEvent;
 
 /**
- * What makes one of a chamber's own processes a request: who may start it, and with which form.
+ * The properties that make one of a chamber's own processes a request: who may start it, and with which form.
  *
  * @param starters team roles, and keys of the chamber's own groups
  * @param form the id of the start form

@@ -15,7 +15,7 @@ import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a model says about a user task: its form, who does it, and by when. An absent attribute is an empty string.
+ * A user task's attributes in the model: its form, who does it, and by when. An absent attribute is an empty string.
  *
  * @param groups roles, and keys of the chamber's own groups
  * @param person a username; it takes precedence over the groups

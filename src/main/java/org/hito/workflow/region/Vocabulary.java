@@ -9,8 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a model may call: every delegate, date, condition, message and role that the models of Hito use. They use all that there are,
- * which {@code ModelCodeTest} holds.
+ * The delegates, dates, conditions, messages and roles that a chamber's model may use, collected from Hito's own models.
+ * {@code ModelCodeTest} checks that those models use all that exist.
  */
 record Vocabulary(Set<String> expressions, Set<String> variables, Set<String> messages, Set<String> roles) {
 

@@ -1,6 +1,6 @@
 /**
- * Models, forms and decision tables of a region, which replace those that come with Hito or stand beside them: read from a folder,
- * held to what Hito can run and to the method, and never lost by a start without the folder.
+ * Loads and checks a region's own models, forms and decision tables, which replace or add to Hito's. They must be runnable
+ * and follow the method. Starting without the region's folder never discards them.
  */
 @NullMarked
 @NamedInterface("region")

@@ -13,10 +13,10 @@ import org.hito.platform.CommunityCalendar;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Answers of a form that are right by themselves; what is missing or refused is not among them. */
+/** The individually valid answers of a form, for checks across fields. Missing and rejected answers are left out. */
 public record Answers(ObjectNode data) {
 
-    /** Property of a date field: {@link #HAPPENED} where the day cannot be ahead. */
+    /** A date field's property; {@link #HAPPENED} means that the date must not be in the future. */
     private static final String DAY = "day";
 
     private static final String HAPPENED = "past";
@@ -29,14 +29,14 @@ public record Answers(ObjectNode data) {
         return Optional.ofNullable(data.get(field)).flatMap(it -> it.asStringOpt());
     }
 
-    /** Refuses a day that has not come yet. */
+    /** Returns an error if the date is in the future. */
     public List<FieldError> notAhead(String field, CommunityCalendar calendar) {
         return day(field).filter(calendar::ahead).stream()
                 .map(it -> FieldError.notAfter(field, calendar.today()))
                 .toList();
     }
 
-    /** The same of every field that asks for the day of what has been: of data, a meeting, a document. */
+    /** Checks the same for every field that asks for a past date, such as that of data, a meeting or a document. */
     List<FieldError> notAhead(List<FormField> fields, CommunityCalendar calendar) {
         return days(fields, "")
                 .filter(it -> HAPPENED.equals(it.field().properties().get(DAY)) && calendar.ahead(it.day()))
@@ -57,7 +57,7 @@ public record Answers(ObjectNode data) {
                                 .flatMap(part -> part.getValue().days(it.children(), prefix + part.getKey())));
     }
 
-    /** What stands in a group or in the rows of a list, by the beginning of its path. */
+    /** Returns the answers inside a group or in each row of a list, by path prefix. */
     private Map<String, Answers> inside(FormField field) {
         if (!field.hasKey()) {
             return Map.of("", this);
@@ -72,14 +72,14 @@ public record Answers(ObjectNode data) {
         return parts;
     }
 
-    /** Refuses a day that lies too early. */
+    /** Returns an error if the date is too early. */
     public List<FieldError> notBefore(String field, LocalDate first) {
         return day(field).filter(it -> it.isBefore(first)).stream()
                 .map(it -> FieldError.notBefore(field, first))
                 .toList();
     }
 
-    /** Every row of a list, in its place also where some of it is wrong. */
+    /** Returns every row of a list in its original position, even if some of its answers are invalid. */
     public List<Answers> rows(String list) {
         return data.path(list)
                 .valueStream()

@@ -21,30 +21,30 @@ import org.springframework.stereotype.Component;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Role names of models joined with the thing they are held in: {@code director@<initiative>}. Who owns something is named
- * as a person: {@code owner@<person>}.
+ * Builds and matches audience keys, which say who may do a task. A key joins a role and its scope, as in
+ * {@code director@<initiative>}, or names a person, as in {@code owner@<person>}.
  */
 @Component
 class Audience {
 
-    /** Stands before the {@code @} of a task that one person does and nobody else. */
+    /** The prefix for a task that only one specific person may do. */
     static final String PERSON = "person";
 
-    /** Stands before the {@code @} of what is a person's to do and may be handed on. */
+    /** The prefix for a person's task that may be handed over. */
     static final String OWNER = "owner";
 
     /** The prefix for a person whom a model names, directly or through one of the chamber's groups. */
     static final String NAMED = "named";
 
-    /** Stands before the {@code @} of what any member of a working group may do. */
+    /** The prefix for a task that any member of a working group may do. */
     private static final String GROUP = "group";
 
-    /** In more groups than these nobody is named group by group. */
+    /** A person in more groups than this does not get one key per group. */
     private static final int FEW = 100;
 
     /**
-     * The person {@code :person} has the part in a team, or belongs to the group, that a key names. One row is asked after the other, so that a
-     * list can end early.
+     * The SQL condition that {@code :person} has the team role or group membership that a key names. It is evaluated row by
+     * row, so that a list query can stop early.
      */
     static final String HELD =
             """
@@ -68,11 +68,11 @@ class Audience {
     }
 
     /**
-     * What the person answers to today.
+     * The audience keys that match a person today.
      *
-     * @param keys all of them, but those of teams or groups where the person belongs to many
-     * @param roles those that the person has in these many, else none
-     * @param groups where they are many, else none
+     * @param keys all keys, except those of teams or groups if the person is in many
+     * @param roles the person's roles in those many teams or groups; otherwise empty
+     * @param groups the groups if there are many; otherwise empty
      */
     record Answers(UUID person, String[] keys, String[] roles, UUID[] groups) {
 
@@ -92,7 +92,7 @@ class Audience {
                     .param("groups", groups);
         }
 
-        /** The condition that the person answers to the key of a row; {@link #bind} gives it what it asks for. */
+        /** Returns the SQL condition that a row's key matches the person. {@link #bind} sets its parameters. */
         String to(String key) {
             return inMany()
                     ? "(%1$s = ANY (:keys) OR %2$s)".formatted(key, HELD.formatted(key))
@@ -128,7 +128,7 @@ class Audience {
                 manyGroups ? inGroups.toArray(UUID[]::new) : new UUID[0]);
     }
 
-    /** Whether the person answers to one of the keys today; only the registers that the keys point to are asked. */
+    /** Whether any of the keys matches the person today. Only the tables that the keys refer to are queried. */
     boolean answers(UUID person, Collection<String> keys) {
         if (inPerson(keys)) {
             return keys.contains(key(PERSON, person));
@@ -143,7 +143,7 @@ class Audience {
                 || seats.obtain().stream().anyMatch(it -> inBody(it.seatsOf(person), keys));
     }
 
-    /** Whether no role opens the task, but being who was asked. */
+    /** Whether the task is addressed to a specific person instead of a role. */
     static boolean inPerson(Collection<String> keys) {
         return keys.stream().anyMatch(it -> it.startsWith(PERSON + "@"));
     }

@@ -3,7 +3,7 @@ package org.hito.workflow.task;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
-/** Everything that waits for the acting person besides tasks. */
+/** Collects the current user's pending actions from all modules. */
 @Component
 public class Awaited {
 

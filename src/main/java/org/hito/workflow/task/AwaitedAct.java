@@ -3,10 +3,10 @@ package org.hito.workflow.task;
 import java.util.Map;
 
 /**
- * Something that waits for the acting person and is no task: a line that leads to the page where it is done.
+ * Something that waits for the current user and is not an engine task. It is shown as a link to the page where it is done.
  *
- * @param key of the sentence
- * @param args its named placeholders
+ * @param key the message key
+ * @param args the message's named arguments
  */
 public record AwaitedAct(String key, Map<String, String> args, String path) {
 

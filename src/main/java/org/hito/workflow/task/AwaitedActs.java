@@ -2,7 +2,7 @@ package org.hito.workflow.task;
 
 import java.util.List;
 
-/** What waits for the acting person besides tasks; implemented by modules whose acts stand behind no task. */
+/** A source of the current user's pending actions. Modules implement it for work that has no engine task. */
 public interface AwaitedActs {
 
     List<AwaitedAct> mine();

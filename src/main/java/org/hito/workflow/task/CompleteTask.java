@@ -18,8 +18,8 @@ import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A person submits the form of a task. One transaction: validate, change the aggregate, keep the entry, record, move the
- * token; of two people at once one wins and the other is told that the state has moved.
+ * Submits a task's form. One transaction validates it, changes the aggregate, stores the answers, writes the audit entry and
+ * completes the task. If two users submit at once, one gets a conflict error.
  */
 @Component
 public class CompleteTask {
@@ -62,7 +62,7 @@ public class CompleteTask {
         FormSubmission.Accepted accepted = forms.accept(row, handed, FormSubmission.required(data));
         String kept = forms.secret(row) ? "{}" : accepted.data().toString();
         Map<String, Object> facts = forms.follow(row, handed, accepted.data());
-        // as exact as the database keeps it
+        // Truncated to the database's precision.
         Instant now = clock.instant().truncatedTo(ChronoUnit.MICROS);
         boolean first = table.done(taskId, person, now, UUID.randomUUID(), handed.form(), kept);
         if (!first) {

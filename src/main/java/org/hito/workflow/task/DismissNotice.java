@@ -9,7 +9,7 @@ import org.hito.command.Target;
 import org.hito.platform.Permission;
 import org.springframework.http.HttpStatus;
 
-/** Removes a notice from the current user's inbox. */
+/** Removes a notification from the current user's task list. */
 @CommandRoute(
         name = "dismiss-notice",
         summary = "Remove a notice from your inbox",
@@ -35,7 +35,7 @@ public class DismissNotice implements ButtonCommand<UUID, None>, SubjectLoader<U
         return "/inbox";
     }
 
-    /** A notice that is addressed to others is not found. */
+    /** A notification that is addressed to others is not found. */
     @Override
     public Permission permission(UUID notice) {
         return Permission.granted();

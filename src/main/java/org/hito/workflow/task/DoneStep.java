@@ -8,7 +8,7 @@ import org.hito.form.FormValue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A step that a chamber has added, as those who decide read it. A waived step has its reason as the only value.
+ * A completed or waived step that a chamber has added, as shown to deciders. A waived step has its reason as the only value.
  *
  * @param author null for a waived step
  */

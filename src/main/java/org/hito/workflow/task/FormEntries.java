@@ -16,11 +16,11 @@ import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What was submitted, never changed: the newest entry of a form is the one that counts, also where it corrects another. */
+/** Stores submitted forms. Entries are never changed: a correction is a new entry, and the newest entry of a form counts. */
 @Component
 public class FormEntries implements GivenAnswers {
 
-    /** Stands where others name their process and its element. */
+    /** Used as the process and element of an imported entry. */
     private static final String BROUGHT = "brought-in";
 
     private final JdbcClient jdbc;
@@ -55,7 +55,7 @@ public class FormEntries implements GivenAnswers {
         return newest(initiative, form).map(FormEntry::data);
     }
 
-    /** All entries about whatever a process is about, oldest first. */
+    /** Returns all entries with this business key, oldest first. */
     public List<FormEntry> about(String businessKey) {
         return ReadOnce.read(new About(businessKey), () -> jdbc.sql(
                         "SELECT * FROM inbox_entry WHERE business_key = ? ORDER BY at, id")
@@ -78,7 +78,7 @@ public class FormEntries implements GivenAnswers {
                 .list();
     }
 
-    /** The tasks in which a form was submitted for whatever a process is about, oldest first. */
+    /** Returns the tasks in which a form was submitted under this business key, oldest first. */
     public List<String> tasks(String businessKey, String form) {
         return jdbc.sql(
                         "SELECT task FROM inbox_entry WHERE business_key = ? AND form = ? AND grounds IS NULL ORDER BY at, id")
@@ -87,7 +87,7 @@ public class FormEntries implements GivenAnswers {
                 .list();
     }
 
-    /** The newest of a form for whatever a process is about. */
+    /** Returns the newest entry of a form with this business key. */
     public Optional<FormEntry> newestAbout(String businessKey, String form) {
         return jdbc.sql("SELECT * FROM inbox_entry WHERE business_key = ? AND form = ? ORDER BY at DESC, id LIMIT 1")
                 .params(businessKey, form)
@@ -95,7 +95,7 @@ public class FormEntries implements GivenAnswers {
                 .optional();
     }
 
-    /** Who submitted or corrected a form for whatever a process is about, and when first. */
+    /** Returns who submitted or corrected a form under this business key, and when each first did. */
     public Map<UUID, Instant> authors(String businessKey, String form) {
         Map<UUID, Instant> authors = new HashMap<>();
         jdbc.sql("SELECT author, min(at) AS at FROM inbox_entry WHERE business_key = ? AND form = ? GROUP BY author")
@@ -109,14 +109,14 @@ public class FormEntries implements GivenAnswers {
     }
 
     /**
-     * Keeps answers to a form that nobody filled in here, because the initiative came with them: later forms find them as if it had
-     * been. They belong to no phase.
+     * Stores answers that were imported with the initiative, so that later forms find them as if they had been submitted.
+     * They belong to no phase.
      */
     public void bring(UUID initiative, DeployedForm form, ObjectNode data, UUID author, Instant at) {
         bring(initiative, BROUGHT, form, data, author, at);
     }
 
-    /** The same for answers that belong to the dossier of the phase with this process. */
+    /** Stores imported answers as part of the dossier of the phase with this process. */
     public void bring(UUID initiative, String partOf, DeployedForm form, ObjectNode data, UUID author, Instant at) {
         UUID id = UUID.randomUUID();
         jdbc.sql(
@@ -141,7 +141,7 @@ public class FormEntries implements GivenAnswers {
                 .update();
     }
 
-    /** What a task was completed with. */
+    /** Returns the entry with which a task was completed. */
     public Optional<FormEntry> ofTask(String task) {
         return jdbc.sql("SELECT * FROM inbox_entry WHERE task = ? AND grounds IS NULL")
                 .param(task)
@@ -149,7 +149,7 @@ public class FormEntries implements GivenAnswers {
                 .optional();
     }
 
-    /** Keeps other answers as one more version; those before stay. */
+    /** Stores corrected answers as a new version. Earlier versions remain. */
     public void correct(FormEntry before, DeployedForm form, ObjectNode data, String grounds, UUID author, Instant at) {
         jdbc.sql(
                         """

@@ -10,9 +10,10 @@ import org.hito.platform.Permission;
 import org.springframework.core.ResolvableType;
 
 /**
- * What the submission of a form changes. Forms without a handler are kept as entries of the dossier, like any other.
+ * Prefills and validates a task's form, and applies its submission. A form without a handler is simply stored as an entry of
+ * the dossier.
  *
- * @param <F> record named after the form, whose components are the form's keys
+ * @param <F> a record named after the form, whose components are the form's keys
  */
 public interface FormHandler<F> {
 
@@ -31,22 +32,25 @@ public interface FormHandler<F> {
         return FormPrefill.NONE;
     }
 
-    /** The form as this task hands it out, where what it is about decides on the words or number of its options. */
+    /** Adapts the form to this task, for example the labels or number of its options. */
     default FormSchema offered(TaskFacts task, FormSchema form) {
         return form;
     }
 
-    /** Whether the form begins with what was entered in it before about the same thing; not where each is a fresh act. */
+    /**
+     * Whether the form is prefilled with its previous submission for the same subject. False if each submission is a new
+     * action.
+     */
     default boolean beginsWithLastEntry() {
         return true;
     }
 
-    /** Keys of a form that begins with its last entry which are asked without an answer all the same: each time is a decision. */
+    /** The fields that are never prefilled from the previous submission, because each needs a new decision. */
     default Set<String> decidedAnew() {
         return Set.of();
     }
 
-    /** Whether nothing of what is typed may be kept here, neither as a draft nor with the task: a secret ballot. */
+    /** Whether the answers must not be stored, either as a draft or with the task, as in a secret ballot. */
     default boolean secret(TaskFacts task) {
         return false;
     }
@@ -56,41 +60,44 @@ public interface FormHandler<F> {
         return false;
     }
 
-    /** Whether its task is offered to whoever did the step before it; not where it undoes what that step decided. */
+    /**
+     * Whether the task is offered as the next step to the user who did the previous one. False if it would undo that step's
+     * decision.
+     */
     default boolean offeredNext() {
         return true;
     }
 
     /**
-     * Whether the form can be corrected after its task is done: {@link #submitted} comes again with the other answers, and all
-     * that followed from those before follows from them. Never where a gateway reads an answer.
+     * Whether the form can be corrected after its task is done. {@link #submitted} is then called again with the new answers
+     * and must replace all effects of the old ones. Never true if a gateway reads an answer.
      */
     default boolean correctable() {
         return false;
     }
 
-    /** Leave to put answers in the place of those before, where that undoes nothing that has happened since. */
+    /** Permits a correction unless it would undo something that has happened since. */
     default Permission correction(TaskFacts task, F before, F after) {
         return Permission.granted();
     }
 
     /**
-     * What is wrong between answers. It is asked of those that are right by themselves, also while others are refused, so that
-     * people mend all at once.
+     * Validates across fields. It gets the individually valid answers even if others are invalid, so that users can fix all
+     * errors at once.
      */
     default List<FieldError> between(TaskFacts task, Answers answers) {
         return List.of();
     }
 
-    /** Rules of the business that a schema cannot say and that need the whole form; all of them at once. */
+    /** Checks business rules that the schema cannot express and that need the whole form. Returns all errors at once. */
     default List<FieldError> check(TaskFacts task, F form) {
         return List.of();
     }
 
     /**
-     * One use case, in the transaction that completes the task.
+     * Runs the form's use case, in the transaction that completes the task.
      *
-     * @return the few facts that a gateway reads
+     * @return the few process variables that gateways read
      */
     Map<String, Object> submitted(TaskFacts task, F form);
 }

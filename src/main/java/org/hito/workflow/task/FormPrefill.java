@@ -7,13 +7,13 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What a form begins with.
+ * The initial data and options of a form.
  *
  * @param data initial data, or null for none; read-only fields take their value from here
  * @param options options by {@code valuesKey}
- * @param currency of amounts whose currency what the form is about decides, or null
- * @param hidden when a field is hidden, as FEEL by its path, where what the form is about decides that
- * @param help what stands beside a field, by its path, where what the form is about decides that
+ * @param currency the currency of amounts, if the form's subject determines it; otherwise null
+ * @param hidden FEEL conditions that hide fields, by path, if the subject determines them
+ * @param help help texts by field path, if the subject determines them
  */
 public record FormPrefill(
         @Nullable ObjectNode data,

@@ -24,7 +24,7 @@ import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Holds what was sent against its schema and the evidence files it names; used by every way in. */
+/** Validates submitted form data against its schema and the evidence files that it names. Both pages and the REST API use it. */
 @Component
 public class FormSubmission {
 
@@ -46,13 +46,13 @@ public class FormSubmission {
     /** @param evidence SHA-256 (hex) of the documents that the data name, by id */
     public record Accepted(ObjectNode data, Map<String, String> evidence) {}
 
-    /** The coerced data, complete; {@link FormInvalid} with everything that is wrong. */
+    /** Returns the complete, type-converted data. Throws {@link FormInvalid} with all errors. */
     public Accepted accept(
             FormSchema schema, ObjectNode sent, @Nullable ObjectNode initial, @Nullable UUID initiative) {
         return accept(schema, sent, initial, initiative, answers -> List.of());
     }
 
-    /** @param between what is wrong between answers, asked of those that are right by themselves: people mend all at once */
+    /** @param between validates across fields; it gets the individually valid answers, so that users see all errors at once */
     public Accepted accept(
             FormSchema schema,
             ObjectNode sent,
@@ -77,20 +77,20 @@ public class FormSubmission {
         return new Accepted(outcome.data(), evidence);
     }
 
-    /** What was typed so far, of the right types. */
+    /** Validates a draft: types are checked, completeness is not. */
     public ObjectNode acceptDraft(FormSchema schema, ObjectNode sent, @Nullable ObjectNode initial) {
         FormOutcome outcome = check(schema, sent, initial, FormData.Mode.DRAFT);
         refuse(schema, outcome.errors());
         return outcome.data();
     }
 
-    /** The data of what was sent; nobody smuggles a field past its form. */
+    /** Returns the request's form data. Rejects any other property, so that no field bypasses the form. */
     public ObjectNode data(SentForm sent, String form) {
         nothingBeside(sent, form);
         return required(sent.data());
     }
 
-    /** Refuses what stands beside the data. */
+    /** Rejects unknown properties next to the data. */
     public void nothingBeside(SentForm sent, String form) {
         refuse(
                 form,
@@ -100,7 +100,7 @@ public class FormSubmission {
                         .toList());
     }
 
-    /** What was sent, asked for only when the caller may see the task. */
+    /** Throws if the data are missing. Call it only after checking that the user may see the task. */
     static ObjectNode required(@Nullable ObjectNode data) {
         if (data == null) {
             throw new BadInput("problem.no-data");
@@ -108,17 +108,17 @@ public class FormSubmission {
         return data;
     }
 
-    /** The record of a form that has a handler. */
+    /** Converts form data to the record of the form's handler. */
     <F> F read(ObjectNode data, Class<F> type) {
         return json.treeToValue(data, type);
     }
 
-    /** Refuses if there are errors. */
+    /** Throws if there are errors. */
     public void refuse(FormSchema schema, List<FieldError> errors) {
         refuse(schema.id(), errors);
     }
 
-    /** Refuses if there are errors in what came with a form or an act of that name. */
+    /** Throws if there are errors in the input of the form or command with this name. */
     public void refuse(String form, List<FieldError> errors) {
         checks.reject(form, errors);
     }

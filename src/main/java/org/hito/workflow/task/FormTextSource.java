@@ -10,7 +10,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
 
-/** Texts of forms in the reader's language: Spanish stands in the form itself, others in {@code i18n/forms_*}. */
+/**
+ * Provides a form's texts in the user's language. Spanish is in the form itself, and translations are in
+ * {@code i18n/forms_*}.
+ */
 @Component
 public class FormTextSource {
 

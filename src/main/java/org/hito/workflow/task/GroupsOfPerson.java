@@ -8,6 +8,6 @@ public interface GroupsOfPerson {
 
     Collection<UUID> groupsOf(UUID person);
 
-    /** Who belongs to a group; nobody where there is none of that id. */
+    /** Returns a group's members; empty for an unknown id. */
     Collection<UUID> membersOf(UUID group);
 }

@@ -19,7 +19,7 @@ import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Gives a task that is free or one's own to a colleague in its audience. The audience stays the same. */
+/** Hands an unclaimed task, or one's own, over to a colleague in its audience. The audience stays the same. */
 @Component
 public class HandOverTask {
 

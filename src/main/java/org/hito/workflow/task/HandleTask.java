@@ -14,7 +14,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What a person does with a task short of completing it: take it, give it back, keep a draft. */
+/** The actions on a task other than completing it: opening its form, claiming it, releasing it and saving a draft. */
 @Component
 public class HandleTask {
 
@@ -62,7 +62,7 @@ public class HandleTask {
         return forms.hand(task);
     }
 
-    /** A finished task and its form with the answers that stand, for whoever knows who may have it again. */
+    /** A completed task and its form with the current answers. The caller checks who may reopen it. */
     public record Finished(TaskRow row, TaskForms.Handed handed) {}
 
     public Finished finished(String id) {
@@ -88,7 +88,7 @@ public class HandleTask {
         trail.record(TaskRecords.entry(row, "task.given-back"));
     }
 
-    /** What a program sends: types are checked, completeness is not. */
+    /** Saves a draft from the REST API. Types are checked, completeness is not. */
     @Transactional
     public void draft(String id, @Nullable ObjectNode data) {
         TaskInHand task = inMyHand(id);
@@ -109,7 +109,7 @@ public class HandleTask {
         return List.of(id, Objects.toString(draft, ""));
     }
 
-    /** What somebody has typed, just as it stands: also what is wrong is not lost, unless it is secret. */
+    /** Saves a draft from the page exactly as typed, including invalid values. Secret forms are not saved. */
     @Transactional
     public void typed(String id, ObjectNode typed) {
         if (!forms.secret(inMyHand(id).row())) {

@@ -18,7 +18,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** What use cases of other modules do to tasks; always inside their transaction. */
+/** The operations on tasks that other modules' use cases call. They run in the caller's transaction. */
 @Component
 @Transactional(propagation = Propagation.MANDATORY)
 public class InboxTasks {
@@ -51,7 +51,7 @@ public class InboxTasks {
         this.clock = clock;
     }
 
-    /** Completes the open task of a seat whose act was done elsewhere: a ballot cast directly, a recusal. */
+    /** Completes a seat's open task after its action was done elsewhere, such as a directly cast ballot or a recusal. */
     public void completeForSeat(String businessKey, UUID seat) {
         for (TaskRow row : table.openOf(businessKey, seat)) {
             table.doneElsewhere(row.id(), currentActor.get().person(), clock.instant());
@@ -66,7 +66,7 @@ public class InboxTasks {
         table.openOf(businessKey, seat).forEach(row -> table.address(row.id(), keys));
     }
 
-    /** Completes the open task of an element whose act was done on its own page; false where none is open. */
+    /** Completes an element's open task after its action was done on another page. Returns false if none is open. */
     public boolean completeElsewhere(String businessKey, String element, Map<String, Object> facts) {
         List<TaskRow> open = table.openOf(businessKey, null).stream()
                 .filter(row -> row.element().equals(element))
@@ -78,28 +78,28 @@ public class InboxTasks {
         return !open.isEmpty();
     }
 
-    /** Tasks of an initiative wait, or go on. */
+    /** Puts an initiative's tasks on hold, or resumes them. */
     public void hold(UUID initiative, boolean held) {
         table.hold(initiative, held);
     }
 
-    /** People who no longer have a role give back the tasks that they had taken in it. */
+    /** Releases the tasks that these people claimed in a role that they no longer have. */
     public void giveBack(Collection<UUID> people, String role, UUID holder) {
         table.release(people, role + "@" + holder);
     }
 
-    /** Somebody who has left a team gives back every task that they had claimed in its initiative. */
+    /** Releases every task that a person who left the team had claimed in its initiative. */
     public void giveBackAll(UUID person, UUID initiative) {
         table.release(person, initiative);
     }
 
-    /** Whoever can sign in no more holds back nothing that others may do. */
+    /** Releases the tasks of a disabled account, so that others can do them. */
     @EventListener
     public void accessClosed(PeopleRegister.AccessClosed closed) {
         table.release(closed.person());
     }
 
-    /** What waits for the person and for nobody else, by due date. */
+    /** Returns the tasks that only this person can do, by due date. */
     @Transactional(propagation = Propagation.SUPPORTS)
     public List<TaskRow> onlyFor(UUID person, int limit) {
         Audience.Answers all = audience.of(person);
@@ -113,10 +113,7 @@ public class InboxTasks {
         return table.page(alone, MyTasks.Scope.BOTH, null, null, null, limit);
     }
 
-    /**
-     * Gives an open task to others than it was for: whoever had taken it has it no more, and what was typed goes with them.
-     * False where it is for them already.
-     */
+    /** Gives an open task to another audience, dropping its claim and its draft. Returns false if the audience is unchanged. */
     public boolean address(TaskRow task, Collection<String> keys) {
         List<String> before = table.audiences(List.of(task.id())).getOrDefault(task.id(), List.of());
         if (Set.copyOf(before).equals(Set.copyOf(keys))) {
@@ -134,12 +131,12 @@ public class InboxTasks {
         return true;
     }
 
-    /** What one person had to do by name about something is another's from now on, with what was typed. */
+    /** Transfers the tasks under a business key that are addressed to one person by name to another person, with their drafts. */
     public void handOn(String businessKey, UUID from, UUID to) {
         table.handOn(businessKey, from, to);
     }
 
-    /** Whether a task at one of these elements waits for somebody. */
+    /** Whether a task is open at one of these elements. */
     @Transactional(propagation = Propagation.SUPPORTS)
     public boolean isOpen(String businessKey, Collection<String> elements) {
         return table.openOf(businessKey, null).stream().anyMatch(row -> elements.contains(row.element()));
@@ -155,13 +152,13 @@ public class InboxTasks {
         table.due(process, businessKey, due);
     }
 
-    /** Open tasks of an initiative, for whoever sees its running work. */
+    /** Returns an initiative's open tasks. The caller checks that the user may see its work. */
     @Transactional(propagation = Propagation.SUPPORTS)
     public List<TaskRow> openIn(UUID initiative) {
         return openIn(List.of(initiative));
     }
 
-    /** The same of several initiatives, by due date. */
+    /** Returns the open tasks of several initiatives, by due date. */
     @Transactional(propagation = Propagation.SUPPORTS)
     public List<TaskRow> openIn(Collection<UUID> initiatives) {
         return ReadOnce.read(new OpenIn(Set.copyOf(initiatives)), () -> table.openIn(initiatives));
@@ -175,13 +172,13 @@ public class InboxTasks {
         return table.openInProjects(projects);
     }
 
-    /** Whom tasks are for, by their ids, as models name them: {@code director@<initiative>}, {@code chair@<body>}. */
+    /** Returns the audience keys by task id, such as {@code director@<initiative>} or {@code chair@<body>}. */
     @Transactional(propagation = Propagation.SUPPORTS)
     public Map<String, List<String>> audiences(Collection<String> tasks) {
         return table.audiences(tasks);
     }
 
-    /** Open tasks of an initiative that whoever has this role in it may take now, by due date. */
+    /** Returns an initiative's open tasks that a person with this role may claim now, by due date. */
     @Transactional(propagation = Propagation.SUPPORTS)
     public List<TaskRow> openTo(String role, UUID initiative) {
         Audience.Answers whoever = Audience.Answers.toOne(NOBODY, Audience.key(role, initiative));

@@ -10,13 +10,16 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Open tasks whose day is over, for reminding; ballots are none, their round reminds of them. What is held is never late. */
+/**
+ * Finds overdue open tasks for reminders. Tasks on hold are never overdue, and ballots are left out because their round
+ * sends the reminders.
+ */
 @Component
 public class LateTasks {
 
     /**
-     * @param assignee who has taken it, or null
-     * @param audience whom it is for, as {@link TaskOpened} names them
+     * @param assignee who has claimed it, or null
+     * @param audience its audience keys, as in {@link TaskOpened}
      */
     public record Late(
             String id, @Nullable UUID initiative, @Nullable UUID assignee, Instant due, List<String> audience) {}
@@ -42,7 +45,7 @@ public class LateTasks {
         this.things = things;
     }
 
-    /** Those that came due in that time. */
+    /** Returns the tasks that became due in this period. */
     public List<Late> dueBetween(Instant from, Instant to) {
         return jdbc.sql(LATE + " AND t.due >= ? AND t.due < ? ORDER BY t.due, t.id")
                 .params(Timestamp.from(from), Timestamp.from(to))
@@ -58,12 +61,12 @@ public class LateTasks {
                 .optional();
     }
 
-    /** What it is called, in the reader's language. */
+    /** Returns the task's name in the user's language. */
     public String name(Late late) {
         return names.of(row(late));
     }
 
-    /** What it is about. */
+    /** Returns the task's subject. */
     public String about(Late late) {
         TaskRow row = row(late);
         return Optional.ofNullable(things.of(List.of(row)).get(row.id()))

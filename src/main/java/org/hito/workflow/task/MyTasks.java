@@ -22,7 +22,7 @@ import org.hito.workflow.task.TaskThings.Thing;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Tasks of the acting person: those that are theirs and those that they may take, over all initiatives, by due date. */
+/** Lists and loads the current user's tasks, both claimed and claimable, across all initiatives and by due date. */
 @Component
 public class MyTasks {
 
@@ -47,10 +47,10 @@ public class MyTasks {
     public record Named(UUID id, String name) {}
 
     /**
-     * A task as its reader sees it.
+     * A task as shown to the user.
      *
-     * @param subject what it is about, where the name of the task does not tell: what is voted
-     * @param fallbackReason why the director has a task that the model gives to somebody else
+     * @param subject what it is about if its name does not say, such as the matter being voted on
+     * @param fallbackReason why the director has a task that the model assigns to someone else
      */
     public record TaskView(
             String id,
@@ -70,7 +70,7 @@ public class MyTasks {
             return Cursor.of(due == null ? TaskTable.NO_DUE : due, id);
         }
 
-        /** What it is about, in one line: wherever tasks are listed, this stands below their name. */
+        /** Returns the one-line subject that task lists show below the task's name. */
         public String about() {
             return new Thing(subject, project, initiative).said();
         }
@@ -116,11 +116,11 @@ public class MyTasks {
     }
 
     /**
-     * The first ones of each day, in their order.
+     * Returns the first tasks of each day, in order.
      *
-     * @param days beginnings of days that follow one another, and the end of the last
-     * @param without forms that are left out
-     * @param most of one day
+     * @param days the starts of consecutive days, and the end of the last
+     * @param without the forms to leave out
+     * @param most the maximum per day
      */
     public List<TaskView> ofDays(List<Instant> days, Set<String> without, int most) {
         UUID person = currentActor.person();
@@ -173,7 +173,7 @@ public class MyTasks {
         return view(row, things.of(List.of(row)).get(row.id()), assignee);
     }
 
-    /** Open tasks of the acting person about whatever a process is about, for its page. */
+    /** Returns the current user's open tasks with this business key, for the page of that record. */
     public List<TaskView> about(String businessKey) {
         List<String> open =
                 table.openOf(businessKey, null).stream().map(TaskRow::id).toList();
@@ -188,12 +188,12 @@ public class MyTasks {
                 .isEmpty();
     }
 
-    /** Of these tasks those that the acting person could do today, were they still open. */
+    /** Returns those of the tasks that the current user could do today if they were still open. */
     public Set<String> doable(Collection<String> ids) {
         return ids.isEmpty() ? Set.of() : table.forAny(ids, audience.of(currentActor.person()));
     }
 
-    /** Projects that have, or had, a task of this process for the acting person by name, and not by a role. */
+    /** Returns the projects that have or had a task of this process addressed to the current user by name, not by role. */
     public Set<UUID> projectsInPerson(String process) {
         return table.projects(process, Audience.key(Audience.OWNER, currentActor.person()));
     }

@@ -20,26 +20,26 @@ import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Things to know in the inbox, with nothing to do; a notice stops nothing. */
+/** Stores and lists the notifications shown in the task list. A notification needs no action and blocks nothing. */
 @Component
 public class Notices {
 
     private static final TypeReference<Map<String, Object>> ARGS = new TypeReference<>() {};
 
     /**
-     * @param event its sentence is {@code notice.<event>} in i18n, placeholders are keys of {@code args}
-     * @param args {@code path} among them is the page that it is about, if that is not the page of the initiative
+     * @param event its text is {@code notice.<event>} in i18n, whose placeholders are the keys of {@code args}
+     * @param args may include {@code path}, the page that it is about if that is not the initiative's page
      */
     public record Notice(UUID id, String event, Map<String, Object> args, @Nullable UUID initiative, Instant at) {
 
-        /** Where it leads, or null. */
+        /** Returns the page that it links to, or null. */
         public @Nullable String path() {
             Object path = args.get("path");
             return path != null ? path.toString() : initiative == null ? null : "/initiatives/" + initiative;
         }
     }
 
-    /** What these tell of lasts until whoever has put them takes them back. Any other one is news, and news grows old. */
+    /** Notifications of these events remain until they are withdrawn. All others expire with age. */
     private static final String[] LASTING = {
         "initiative.delayed", "council.condition-due", "council.condition-lapsed", "council.review-due"
     };
@@ -52,16 +52,19 @@ public class Notices {
               AND NOT EXISTS (SELECT 1 FROM inbox_notice_dismissed d WHERE d.notice = n.id AND d.person = :person)
             """;
 
-    /** Each key goes through its notices, the newest first, until there are enough of them. */
+    /** Reads each key's notifications, newest first, until there are enough. */
     private static final String OF_KEYS = firstOf("unnest(:keys) AS held (key)", "n.key = held.key", "true");
 
-    /** Where teams or groups are too many to name, each role does until enough of them are the person's. */
+    /**
+     * For a person in too many teams or groups to list, reads each role's notifications until enough of them are the
+     * person's.
+     */
     private static final String OF_ROLES = firstOf(
             "unnest(:roles) AS held (role)", "split_part(n.key, '@', 1) = held.role", Audience.HELD.formatted("n.key"));
 
     /**
-     * They are in their order before anything else is asked of them; a limit that is none keeps the two apart,
-     * and lets PostgreSQL expect an early end, so that it follows the index instead of sorting them all.
+     * Sorts before filtering. The null limit keeps the two steps apart and makes PostgreSQL expect an early end, so that it
+     * uses the index instead of sorting all rows.
      */
     private static String firstOf(String held, String of, String mine) {
         return """
@@ -88,13 +91,13 @@ public class Notices {
         this.clock = clock;
     }
 
-    /** @param keys whom it is for, as {@code role@holder}: see {@link #key} */
+    /** @param keys the recipients, as {@code role@holder}: see {@link #key} */
     @Transactional
     public void put(Collection<String> keys, String event, Map<String, Object> args, @Nullable UUID initiative) {
         put(keys, event, args, initiative, null);
     }
 
-    /** @param until when its matter has passed and the notice goes by itself */
+    /** @param until when the notification expires */
     private void put(
             Collection<String> keys,
             String event,
@@ -116,7 +119,7 @@ public class Notices {
     }
 
     /**
-     * Tells the latest of something that comes to pass on a day; what was told of it before goes.
+     * Adds a notification about a dated event, replacing earlier ones about the same page.
      *
      * @param path the page that it is about
      */
@@ -130,7 +133,11 @@ public class Notices {
         put(keys, event, all, null, until);
     }
 
-    /** Takes back what no longer holds, from whoever it was for. @param args those by which it is known */
+    /**
+     * Withdraws an outdated notification from all recipients.
+     *
+     * @param args the arguments that identify it
+     */
     @Transactional
     public void withdraw(String event, @Nullable UUID initiative, Map<String, String> args) {
         jdbc.sql(
@@ -144,7 +151,11 @@ public class Notices {
                 .update();
     }
 
-    /** Takes back all that was told of a thing which is over. @param path the page that it is about */
+    /**
+     * Withdraws all notifications about a record that has ended.
+     *
+     * @param path the page that they are about
+     */
     @Transactional
     public void withdraw(String path) {
         jdbc.sql("DELETE FROM inbox_notice WHERE args::jsonb ->> 'path' = ?")
@@ -153,9 +164,10 @@ public class Notices {
     }
 
     /**
-     * Makes these the initiative's only notices of the event. One that exists already is kept, with its date and its dismissals.
+     * Makes these the initiative's only notifications of the event. An existing one is kept, with its date and its
+     * dismissals.
      *
-     * @param wanted the arguments of each notice
+     * @param wanted the arguments of each notification
      */
     @Transactional
     public void replace(Collection<String> keys, String event, UUID initiative, List<Map<String, Object>> wanted) {
@@ -176,7 +188,7 @@ public class Notices {
         wanted.stream().filter(it -> !existing.contains(it)).forEach(args -> put(keys, event, args, initiative));
     }
 
-    /** Nothing about an annulled initiative is news any more. */
+    /** Deletes the notifications of an annulled initiative. */
     @EventListener
     @Transactional
     public void on(InitiativeAnnulled event) {
@@ -185,7 +197,7 @@ public class Notices {
                 .update();
     }
 
-    /** Deletes all notices of this event. */
+    /** Deletes all notifications of this event. */
     @Transactional
     public void withdrawAll(String event) {
         jdbc.sql("DELETE FROM inbox_notice WHERE event = ?").param(event).update();
@@ -195,7 +207,10 @@ public class Notices {
         return Audience.key(role, holder);
     }
 
-    /** Notices for the acting person that were not dismissed, newest first. Nothing is overdue while its initiative rests. */
+    /**
+     * Returns the current user's undismissed notifications, newest first. Overdue warnings are hidden while their initiative
+     * is on hold.
+     */
     public List<Notice> mine(int limit) {
         Audience.Answers answers = audience.of(currentActor.person());
         return answers.bind(jdbc.sql("SELECT n.* FROM inbox_notice n WHERE n.id IN (" + OF_KEYS

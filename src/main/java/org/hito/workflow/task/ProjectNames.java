@@ -4,7 +4,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.UUID;
 
-/** What projects are called, by id; implemented by the module that owns them. */
+/** Supplies project names by id. The project module implements it. */
 public interface ProjectNames {
 
     Map<UUID, String> names(Collection<UUID> projects);

@@ -111,7 +111,7 @@ public class Reminders {
         return named.isEmpty() ? router.holders(TaskRouter.fallback(scope).audience()) : named;
     }
 
-    /** A repeated reminder replaces its earlier notice. */
+    /** A repeated reminder replaces its earlier notification. */
     private void deliver(ReminderSent reminder) {
         Map<String, String> args = Map.of(
                 "subject", subject(reminder.initiative(), reminder.task()),

@@ -20,7 +20,7 @@ import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What the acting person has typed so far into a start form, one draft for each thing that it is about. */
+/** Stores the current user's drafts of start forms, one per form and topic. */
 @Component
 public class StartDrafts {
 
@@ -53,7 +53,7 @@ public class StartDrafts {
         this.tags = tags;
     }
 
-    /** The form, for those who may begin what it begins. */
+    /** Returns the form if the user may run its command. */
     public TaskForms.Handed handed(String form, @Nullable UUID about) {
         return forms.form(form, about, false);
     }
@@ -79,7 +79,7 @@ public class StartDrafts {
         return draft.map(it -> new Draft(handed.readable(it.data()), it.savedAt(), it.version()));
     }
 
-    /** What a program sends: types are checked, completeness is not. */
+    /** Saves a draft from the REST API. Types are checked, completeness is not. */
     @Transactional
     public void keepChecked(TaskForms.Handed handed, @Nullable ObjectNode data) {
         tags.replace(
@@ -93,7 +93,7 @@ public class StartDrafts {
                 });
     }
 
-    /** What somebody has typed, just as it stands: also what is wrong is not lost. */
+    /** Saves a draft from the page exactly as typed, including invalid values. */
     @Transactional
     public void keep(TaskForms.Handed handed, ObjectNode typed) {
         keep(handed, typed, FormVersion.sent().orElse(null));

@@ -35,7 +35,10 @@ import org.springframework.web.multipart.MultipartFile;
 import org.springframework.web.multipart.MultipartRequest;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The page on which a start form is filled in, files included. It works without script, and what was typed survives a refusal. */
+/**
+ * Shows and processes the page of a start form, including uploads. It works without JavaScript and keeps the input after a
+ * rejection.
+ */
 @Component
 public class StartFormPage {
 
@@ -45,27 +48,27 @@ public class StartFormPage {
     private static final String TOPIC = "_topic";
     private static final String VERSION = "formVersion";
 
-    /** Query that the page was opened with: whoever keeps a draft comes back to the same one. */
+    /** The query string with which the page was opened, so that saving a draft returns to the same page. */
     private static final String OPENED = "_opened";
 
     private static final Pattern QUERY = Pattern.compile("[\\w.~%+=&:/-]*");
 
-    /** Refusals that whoever typed can mend or should read beside the form. */
+    /** The error statuses that are shown with the form, because the user can fix them or should read them there. */
     private static final Set<HttpStatus> BESIDE =
             Set.of(HttpStatus.BAD_REQUEST, HttpStatus.CONFLICT, HttpStatus.UNSUPPORTED_MEDIA_TYPE);
 
     /**
-     * What stands around the form.
+     * The page elements around the form.
      *
-     * @param title key of its words, as are lead and button; without a lead it is what the form is about
-     * @param about what the form is about, in its own words, or null
-     * @param path of the page
-     * @param branching whether answers decide on which fields there are; these are drawn again below {@code /fields}
-     * @param back where the page comes from
-     * @param initiative to which files go, or null where the form takes none
-     * @param warnings what the page warns of; whoever has read all of it goes on by a button of its own
-     * @param anyway key of the words of that button
-     * @param drafts where the page keeps what is typed by itself, or null for the place of all start forms
+     * @param title a message key, as are lead and button; without a lead, the form's subject is used
+     * @param about the form's subject as plain text, or null
+     * @param path the page's path
+     * @param branching whether answers determine which fields are shown; the fields are then re-rendered at {@code /fields}
+     * @param back the link to the previous page
+     * @param initiative the initiative that receives uploads, or null if the form takes none
+     * @param warnings the warnings for the entered data, which the user confirms with a separate button
+     * @param anyway the message key of that button
+     * @param drafts the path to which the page autosaves, or null for the default of all start forms
      */
     public record Around(
             String title,
@@ -83,8 +86,9 @@ public class StartFormPage {
         public record Crumb(String path, String text) {}
 
         /**
-         * @param look what there is to look at before going on, or null
-         * @param field whose answer it asks about: it is told beside what is wrong with other ones. Null where it waits for all to be right
+         * @param look a link to check before continuing, or null
+         * @param field the field that it is about; such a warning is shown along with errors in other fields. If null, it is
+         *     shown only when there are no errors
          */
         public record Warning(String text, @Nullable Crumb look, @Nullable String field) {
 
@@ -181,7 +185,7 @@ public class StartFormPage {
         return FormVersion.of(stored.data().properties());
     }
 
-    /** The form as it is handed out, or the draft of it where one was kept. */
+    /** Shows the initial form, or its draft if one was saved. */
     public String blank(Around around, Handed handed, Model model) {
         Optional<StartDrafts.Draft> kept = drafts.find(handed);
         ObjectNode data = kept.map(it -> FormData.overlay(handed.schema(), it.data(), handed.initial()))
@@ -191,22 +195,22 @@ public class StartFormPage {
         return show(around, handed, data, kept, List.of(), model);
     }
 
-    /** The fields again, after an answer on which others depend. */
+    /** Re-renders the fields after an answer that others depend on has changed. */
     public String fields(Around around, Handed handed, MultiValueMap<String, String> params, Model model) {
         edited(around, handed, TypedForm.plain(params), List.of(), model);
         return "form/fields :: fields(form=${form})";
     }
 
-    /** What is typed is kept by itself. */
+    /** Autosaves the input as a draft. */
     public void keep(Handed handed, MultiValueMap<String, String> params) {
         Idempotency.prepare(
                 () -> drafts.keep(handed, browser.decode(handed.schema(), TypedForm.plain(params), handed.initial())));
     }
 
     /**
-     * What was typed, sent to its use case.
+     * Processes the submitted form.
      *
-     * @param act takes the data and tells where to go on
+     * @param act runs the use case with the data and returns the next view
      */
     public String sent(
             Around around, Handed form, NativeWebRequest request, Model model, Function<ObjectNode, String> act) {
@@ -251,8 +255,8 @@ public class StartFormPage {
     }
 
     /**
-     * Whoever fills in a form may leave it and come back, also after a refusal: what is sent is the draft until it is taken. The
-     * draft goes with what it became.
+     * Handles the pressed button. The input is stored as a draft until it is accepted, so that the user can leave and return
+     * even after a rejection. The draft is deleted in the command's transaction.
      */
     private String pressed(
             Around around,
@@ -272,14 +276,15 @@ public class StartFormPage {
             return again(around);
         }
         List<Around.Warning> expected = around.warnings().apply(data);
-        // the button that everybody presses is no answer to a question
+        // The ordinary submit button does not confirm warnings.
         List<String> confirmed = "anyway".equals(action) ? typed.getOrDefault(WARNED, List.of()) : List.of();
         BooleanSupplier asks =
                 () -> Stream.concat(expected.stream(), doubts()).anyMatch(it -> !confirmed.contains(it.text()));
         String next = Objects.requireNonNull(transaction.execute(status -> {
             String there = act.apply(data);
             if (asks.getAsBoolean() || question != null) {
-                // nobody is asked whether to go on with what is refused afterwards
+                // Run the command first and roll back, so that the user is never asked to confirm something that would
+                // then be rejected.
                 status.setRollbackOnly();
             } else {
                 drafts.drop(handed);
@@ -294,7 +299,7 @@ public class StartFormPage {
                 : new Confirmation(question, around.about(), around.path(), around.path(), typed).show(model);
     }
 
-    /** What the command found implausible when it ran. */
+    /** Returns the plausibility warnings that the command raised. */
     private static Stream<Around.Warning> doubts() {
         return Doubts.raised().stream().map(it -> new Around.Warning(it.text(), null, null));
     }
@@ -351,7 +356,7 @@ public class StartFormPage {
             List<FieldError> errors,
             Model model) {
         model.addAttribute("around", around);
-        // nobody is asked whether to go on with what cannot be done at all
+        // Warnings are not shown if the command was rejected anyway.
         model.addAttribute(
                 "warnings",
                 model.containsAttribute("refused")

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What a module shows beside a task: remarks of earlier rounds, the dossier so far. */
+/** Extra content that a module shows beside a task, such as remarks from earlier rounds or the dossier so far. */
 public interface TaskAside {
 
     /**
@@ -13,7 +13,7 @@ public interface TaskAside {
      */
     record Section(String title, boolean open, List<Line> lines) {}
 
-    /** @param path where it leads, or null */
+    /** @param path the link target, or null */
     record Line(String text, @Nullable String note, @Nullable String path) {}
 
     List<Section> beside(TaskFacts task);
@@ -28,7 +28,7 @@ public interface TaskAside {
         return List.of();
     }
 
-    /** A page of the module on which the task is better done: what to read and the form together. */
+    /** Returns a page of the module that is better for doing the task, because it shows the form together with what to read. */
     default Optional<String> elsewhere(TaskFacts task) {
         return Optional.empty();
     }

@@ -30,7 +30,7 @@ import org.springframework.web.multipart.MultipartFile;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Between the HTML of a form and its data: parameters and uploaded files in, a view out. */
+/** Converts between a form's HTML and its data: it decodes request parameters and uploads, and builds the view. */
 @Component
 public class TaskBrowserForm {
 
@@ -49,12 +49,12 @@ public class TaskBrowserForm {
         this.changes = changes;
     }
 
-    /** Parameters of a page that takes no files. */
+    /** Returns the form parameters of a page without uploads. */
     public MultiValueMap<String, String> typed(MultiValueMap<String, String> params) {
         return TypedForm.plain(params);
     }
 
-    /** Parameters of the page, uploaded files stored and named under their field. */
+    /** Stores the uploaded files, and returns the form parameters with each file added under its field. */
     public MultiValueMap<String, String> withUploads(
             Handed handed,
             MultiValueMap<String, String> params,
@@ -102,7 +102,7 @@ public class TaskBrowserForm {
                 merge.contested().stream().map(FormField::label).toList());
     }
 
-    /** What other forms have asked, with the documents among it. */
+    /** Returns the answers from earlier forms, with their documents. */
     private Map<String, FormView.Known> told(Handed handed, @Nullable UUID initiative) {
         Map<String, FormView.Known> told = new HashMap<>(handed.known());
         told.replaceAll((path, known) -> handed.schema()

@@ -4,12 +4,12 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which task a form belongs to.
+ * Identifies the task that a form belongs to.
  *
  * @param process process id, e.g. {@code phase-mobilisation}
- * @param businessKey id of the aggregate that the process moves
- * @param element kebab form of the element, e.g. {@code record-commitments}
- * @param seat seat that the task is for, or null
+ * @param businessKey the id of the process's aggregate
+ * @param element the element id in kebab case, e.g. {@code record-commitments}
+ * @param seat the seat that the task is for, or null
  */
 public record TaskFacts(
         String id,

@@ -30,18 +30,20 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The form of a task as it is handed out: the schema its model was drawn with, its options, what it begins with; and how it is taken
- * back, by the schema and the handler.
+ * Prepares a task's form with its deployed schema, options and initial data, and processes its submission through the schema
+ * and the form's handler.
  */
 @Component
 public class TaskForms {
 
     /**
-     * @param schema complete, in the reader's language
-     * @param initial what the form begins with; read-only fields take their value from here
-     * @param data the draft if there is one, as it was typed, else {@code initial}
-     * @param topic of a start form
-     * @param known answers that were given in another form, by path of the field
+     * A form that is ready to be shown.
+     *
+     * @param schema complete, in the user's language
+     * @param initial the initial data; read-only fields take their value from here
+     * @param data the draft as it was typed if there is one, else {@code initial}
+     * @param topic the topic of a start form
+     * @param known answers from other forms, by field path
      */
     public record Handed(
             DeployedForm form,
@@ -51,12 +53,12 @@ public class TaskForms {
             Topic topic,
             Map<String, FormView.Known> known) {
 
-        /** Form and version as the trail names it. */
+        /** Returns the form and version as the audit log refers to them. */
         public String reference() {
             return form.reference();
         }
 
-        /** The same form about what was chosen before: the field offers it alone and begins with it. */
+        /** Returns a copy in which the field has only the chosen option, preselected. */
         public Handed choosing(String field, FormOption chosen) {
             return new Handed(
                     form,
@@ -77,7 +79,7 @@ public class TaskForms {
                     .orElse(this);
         }
 
-        /** The same form with no more than the first options of a choice of several, and with help that says so. */
+        /** Returns a copy in which a multiple-choice field has only its first options, with a help text that says so. */
         public Handed offeringFirst(String field, int most, String help) {
             List<FormOption> first = schema.field(field).orElseThrow().options().stream()
                     .limit(most)
@@ -100,27 +102,27 @@ public class TaskForms {
             return fewer;
         }
 
-        /** The same form, beginning with what is known already and nothing else. */
+        /** Returns a copy that starts with these answers instead of the draft. */
         public Handed knowing(ObjectNode answers) {
             return new Handed(form, schema, initial, FormData.overlay(schema, answers, initial), topic, known);
         }
 
-        /** The same about what was chosen before. */
+        /** Returns a copy for a previously chosen record, starting with the known answers. */
         public Handed about(UUID chosen, ObjectNode known) {
             return about(chosen.toString(), known);
         }
 
-        /** The same about something that has no id. Its draft is its own: what was begun about another one does not come in its place. */
+        /** Returns a copy for a choice that has no id. Each choice has its own draft. */
         public Handed about(String chosen, ObjectNode known) {
             return knowing(known).on(topic.choosing(chosen));
         }
 
-        /** The same form with answers that are only shown. */
+        /** Returns a copy in which these fields are read-only. */
         public Handed showing(List<String> fields) {
             return new Handed(form, schema.showing(fields), initial, data, topic, known);
         }
 
-        /** The same form, asking for one thing more. */
+        /** Returns a copy with one extra question. */
         public Handed asking(AskedBeside question) {
             return new Handed(form, schema.asking(question), initial, data, topic, known);
         }
@@ -130,12 +132,12 @@ public class TaskForms {
             return new Handed(form, other, initial, data, topic, known);
         }
 
-        /** The same form with the draft of that topic. */
+        /** Returns a copy that uses the draft of another topic. */
         public Handed on(Topic other) {
             return new Handed(form, schema, initial, data, other, known);
         }
 
-        /** What a program can go on with: a draft holds what was typed, and that may be of the wrong type. */
+        /** Returns the data for API clients, without draft values of the wrong type. */
         public ObjectNode readable() {
             return data.equals(initial) ? data : readable(data);
         }
@@ -179,12 +181,12 @@ public class TaskForms {
         this.decisions = decisions;
     }
 
-    /** Whether all that followed from a form follows again from other answers. */
+    /** Whether the form's effects can be reapplied with other answers. */
     public boolean correctable(String form) {
         return handler(form).map(FormHandler::correctable).orElse(true);
     }
 
-    /** Nothing of what is typed in the form of this task is kept with it. */
+    /** Whether the answers to this task's form must not be stored. */
     boolean secret(TaskRow row) {
         // Whatever may not be stored as an answer or a draft may not be stored as a fingerprint either.
         boolean secret =
@@ -204,7 +206,10 @@ public class TaskForms {
         return hand(task, it -> localised(forms.latest(it)).title());
     }
 
-    /** The same to hold answers against: nobody reads there which form has asked before, so it is not looked up. */
+    /**
+     * Prepares the form for validating a submission. It skips looking up the titles of earlier forms, which are only
+     * displayed.
+     */
     Handed takeBack(TaskInHand task) {
         return hand(task, it -> it);
     }
@@ -235,13 +240,13 @@ public class TaskForms {
                 .orElse(handed);
     }
 
-    /** What other forms have asked already; whoever filled in this one has seen it. */
+    /** Returns answers from earlier forms, unless this form was submitted before and the user has already seen them. */
     private Known known(TaskInHand task, FormSchema schema, UnaryOperator<String> title) {
         UUID initiative = task.row().initiative();
         return task.entered() != null || initiative == null ? NOTHING : knownAnswers.of(schema, initiative, title);
     }
 
-    /** The answers, complete; refuses with everything that is wrong. */
+    /** Validates and returns the complete answers. Throws with all errors. */
     public FormSubmission.Accepted accept(TaskRow row, Handed handed, ObjectNode data) {
         return submission.accept(
                 handed.schema(), data, handed.initial(), row.initiative(), answers -> handler(row.form())
@@ -249,14 +254,14 @@ public class TaskForms {
                         .orElse(List.of()));
     }
 
-    /** The few facts that a gateway reads. */
+    /** Runs the form's handler and returns the process variables that gateways read. */
     public Map<String, Object> follow(TaskRow row, Handed handed, ObjectNode data) {
         return handler(row.form())
                 .map(it -> handle(it, row.facts(), handed, data))
                 .orElse(Map.of());
     }
 
-    /** Refuses other answers that would undo what has happened since those before were given. */
+    /** Rejects a correction that would undo something that has happened since the earlier answers. */
     public void mustBeCorrectable(TaskRow row, Handed handed, ObjectNode before, ObjectNode after) {
         handler(row.form())
                 .ifPresent(it -> correction(it, row.facts(), FormData.carriedOver(handed.schema(), before), after)
@@ -326,7 +331,7 @@ public class TaskForms {
                 key -> form.schema().localised(texts.of(form, locale)));
     }
 
-    /** What was entered in this form before stays; what a newer version no longer asks and boxes without tick are left out. */
+    /** Returns the form's previous answers, without unticked checkboxes and fields that a newer version has removed. */
     private ObjectNode entered(TaskInHand task, FormSchema schema) {
         if (task.entered() == null) {
             return json.createObjectNode();

@@ -4,7 +4,7 @@ import java.util.UUID;
 import org.hito.initiative.document.UploadRight;
 import org.springframework.stereotype.Component;
 
-/** Whoever holds a task in an initiative may upload to it. */
+/** Lets a user who has a task in an initiative upload files to it. */
 @Component
 class TaskHolderUploads implements UploadRight {
 

@@ -11,7 +11,10 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** What a task is called, in the reader's language: the label in its model, and which step it is about where that has no name of its own. */
+/**
+ * Builds a task's name in the user's language: its label in the model, plus the step that it concerns if the label is
+ * generic.
+ */
 @Component
 public class TaskNames {
 
@@ -40,7 +43,7 @@ public class TaskNames {
         return step(row).map(it -> label + ": " + it).orElse(label);
     }
 
-    /** The step that a task is about where its own name does not say it. */
+    /** Returns the step that a task concerns if its own name does not say it. */
     Optional<String> step(TaskRow row) {
         return row.form().equals(row.kebab()) || assignments.hasFixedForm(row.processDefinition(), row.element())
                 ? Optional.empty()

@@ -5,11 +5,12 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A task waits for somebody. Published in the transaction of the engine that makes it.
+ * Published when a task opens, in the engine's transaction.
  *
- * @param element id in the model
- * @param seat set for what a seat does: a ballot, which its round tells of, or an opinion
- * @param audience whom it is for: {@code director@<initiative>}, {@code chair@<body>}, {@code seat@<seat>}, {@code person@<person>}
+ * @param element its id in the model
+ * @param seat set for a seat's task: a ballot, whose round sends the notification, or an opinion
+ * @param audience its audience keys: {@code director@<initiative>}, {@code chair@<body>}, {@code seat@<seat>},
+ *     {@code person@<person>}
  */
 public record TaskOpened(
         String task,
@@ -20,7 +21,7 @@ public record TaskOpened(
         @Nullable UUID seat,
         List<String> audience) {
 
-    /** Whether it is for one person, whom nobody stands in for. */
+    /** Whether the task is for one specific person, without substitutes. */
     public boolean inPerson() {
         return Audience.inPerson(audience);
     }

@@ -17,17 +17,17 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/** All that stands on the page of a task. */
+/** Builds the view model of a task's page. */
 @Component
 public class TaskPage {
 
     /**
-     * A task before its reader.
+     * The content of a task's page.
      *
-     * @param holders who has taken it or, until then, everybody who is in charge of it
-     * @param next what people do after it, and what ends where an answer closes it
-     * @param elsewhere page of another module on which the task is better done, or null
-     * @param guest whether the reader holds a step that the chamber has assigned, without being in the initiative's team
+     * @param holders its assignee or, if it is unclaimed, everyone who may do it
+     * @param next the following user tasks, and the end events that an answer can lead to
+     * @param elsewhere a page of another module that is better for doing the task, or null
+     * @param guest whether the user holds a step that the chamber has assigned, without being in the initiative's team
      */
     public record Shown(
             TaskView task,
@@ -43,7 +43,7 @@ public class TaskPage {
             List<TaskContext.EarlierStep> earlier,
             List<String> warnings) {}
 
-    /** Whether the reader can work on it: free and MINE can. */
+    /** The task's state for the current user, who can work on it if it is FREE or MINE. */
     public enum State {
         FREE,
         MINE,
@@ -57,7 +57,7 @@ public class TaskPage {
         }
     }
 
-    /** Where in the diagram the task stands. */
+    /** The task's position in the diagram. */
     public record Place(
             String process,
             int version,
@@ -66,7 +66,7 @@ public class TaskPage {
             List<String> flows,
             List<Line> steps) {}
 
-    /** A step that people do, in the order of the diagram: DONE, ACTIVE or OPEN. */
+    /** A user task of the diagram, in order, with its state: DONE, ACTIVE or OPEN. */
     public record Line(String name, String state) {}
 
     private final MyTasks myTasks;

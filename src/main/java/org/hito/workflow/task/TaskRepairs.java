@@ -45,7 +45,7 @@ public class TaskRepairs {
         return unavailable.lacksForm(task);
     }
 
-    /** Notifies the holders again. A ballot gets no notice, because it would single out the member whose vote failed. */
+    /** Notifies the holders again. A ballot gets no notification, because it would single out the member whose vote failed. */
     public void retry(TaskRow task) {
         lock(task);
         if (task.seat() == null) {

@@ -154,7 +154,7 @@ class TaskRouter {
         return named(holders(keys).stream().filter(it -> !it.equals(requester))).toList();
     }
 
-    /** Unknown names are left out. A group is expanded to its members, so that reading an inbox needs no further query. */
+    /** Unknown names are left out. A group is expanded to its members, so that reading a task list needs no further query. */
     List<String> keys(List<String> rolesAndGroups, TaskScope scope) {
         return rolesAndGroups.stream().flatMap(it -> keys(it, scope)).distinct().toList();
     }

@@ -7,11 +7,11 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the tasks of a process belong to.
+ * The initiative, due date and role scopes of a process's tasks.
  *
  * @param due when they should be done, or null
  * @param holders the id after the {@code @} of each role: the initiative for the director, the council for the chair
- * @param sitting who alone does the task of a seat, by seat; a seat that is not named goes to its current holder
+ * @param sitting the one person who does a seat's task, by seat; any other seat's task goes to its current holder
  * @param requester who made the request that the process runs, or null. This person holds only the steps of the requester
  */
 public record TaskScope(

@@ -5,10 +5,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
-/** Told by the module that owns a process: what its tasks belong to. */
+/** Supplies the {@link TaskScope} of a process's tasks. The module that owns the process implements it. */
 public interface TaskScopes {
 
-    /** Process ids that it answers for. */
+    /** The ids of the processes that it covers. */
     Set<String> processes();
 
     /** Whether the tasks of a chamber's own process with this business key belong to this module. */
@@ -24,14 +24,17 @@ public interface TaskScopes {
     }
 
     /**
-     * Whom an open task is for where that is not whom the model names, as {@link Notices#key} writes it; empty where the model
-     * holds. It is asked when the task comes up and by {@link InboxTasks#address}.
+     * Overrides the audience that the model names, with keys from {@link Notices#key}; empty to keep the model's. It is
+     * called when the task is created and by {@link InboxTasks#address}.
      */
     default List<String> instead(String process, String businessKey, String element) {
         return List.of();
     }
 
-    /** Who alone does the task of a seat where the model asks for an {@code adviser}: one person, whoever sits there later. */
+    /**
+     * Returns the one person who does a seat's task if the model names an {@code adviser}, even if the seat changes hands
+     * later.
+     */
     default Optional<UUID> inPerson(String process, String businessKey, UUID seat) {
         return Optional.empty();
     }

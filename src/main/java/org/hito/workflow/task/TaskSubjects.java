@@ -7,7 +7,10 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** What tasks of a process are about, where that is more than an initiative or a project; implemented beside the process. */
+/**
+ * Supplies the subjects of a process's tasks, if they are more specific than an initiative or project. The module that owns
+ * the process implements it.
+ */
 public interface TaskSubjects {
 
     Set<String> processes();
@@ -21,8 +24,8 @@ public interface TaskSubjects {
     Map<String, String> subjects(Collection<String> businessKeys);
 
     /**
-     * The same by the ids of the tasks, open ones and those that were done long ago. Whoever tells how far something has come
-     * says what a task was about when it was there.
+     * Returns the subjects by task id, for open and completed tasks. If a subject describes progress, override this to
+     * return what applied at the task's time.
      */
     default Map<String, String> ofTasks(Collection<TaskRow> tasks) {
         Map<String, String> byKey =
@@ -32,7 +35,7 @@ public interface TaskSubjects {
                 .collect(Collectors.toMap(TaskRow::id, it -> byKey.get(it.businessKey())));
     }
 
-    /** For a process of whose tasks many stand side by side: all are asked for at once, by the ids that are their business keys. */
+    /** Creates a source that loads the subjects of many tasks at once, by the ids that are their business keys. */
     static TaskSubjects together(String process, Function<Collection<UUID>, Map<UUID, String>> subjects) {
         return new TaskSubjects() {
             @Override

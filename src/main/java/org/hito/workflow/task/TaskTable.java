@@ -22,7 +22,7 @@ import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** The projection of tasks in the database. */
+/** SQL access to Hito's own copy (projection) of the engine's tasks, with their audiences and drafts. */
 @Component
 class TaskTable {
 
@@ -42,8 +42,8 @@ class TaskTable {
         this.jdbc = jdbc;
     }
 
-    /** One statement: the task and whom it is for. */
-    /** What opens while its initiative is on hold rests with everything else there. */
+    /** Inserts the task and its audience in one statement. */
+    /** A task that opens while its initiative is on hold is on hold too. */
     void insert(TaskRow task, Collection<String> audience) {
         statement(
                         task,
@@ -137,7 +137,7 @@ class TaskTable {
                 .optional();
     }
 
-    /** The task with whom it is for, its draft and what was entered before, in one statement. */
+    /** Loads the task with its audience, draft and previous answers in one statement. */
     Optional<TaskInHand> find(String id) {
         return ReadOnce.read(new One(id), () -> jdbc.sql(
                         """
@@ -178,7 +178,7 @@ class TaskTable {
         return query.query(ROW).list();
     }
 
-    /** @param days beginnings of days that follow one another, and the end of the last */
+    /** @param days the starts of consecutive days, and the end of the last */
     List<TaskRow> ofDays(Audience.Answers answers, List<Instant> days, Set<String> without, int rows) {
         String[] bounds = days.stream().map(Instant::toString).toArray(String[]::new);
         return answers.bind(jdbc.sql(TasksOfPerson.ofDays(answers)))
@@ -241,7 +241,7 @@ class TaskTable {
                 .list();
     }
 
-    /** Whom tasks are for, by their ids. */
+    /** Returns the audience keys by task id. */
     Map<String, List<String>> audiences(Collection<String> tasks) {
         Map<String, List<String>> keys = new HashMap<>();
         jdbc.sql(
@@ -256,7 +256,7 @@ class TaskTable {
         return keys;
     }
 
-    /** What came up since a moment about the same thing, or for the whole of its initiative. */
+    /** Returns the tasks opened since a time for the same business key, or for the same initiative and project. */
     List<TaskRow> openedAfter(TaskRow done, Instant since) {
         return jdbc.sql(
                         """
@@ -272,7 +272,7 @@ class TaskTable {
                 .list();
     }
 
-    /** Those of the tasks that are, or were, for somebody who answers so. */
+    /** Returns those of the tasks whose audience matches these keys. */
     Set<String> forAny(Collection<String> tasks, Audience.Answers answers) {
         return answers.bind(jdbc.sql(
                         "SELECT DISTINCT task FROM inbox_audience WHERE task = ANY (:tasks) AND " + answers.to("key")))
@@ -281,7 +281,10 @@ class TaskTable {
                 .set();
     }
 
-    /** Marks the task done, keeps its entry and drops its draft in one statement; false if somebody else was quicker. */
+    /**
+     * Marks the task done, stores its answers and deletes its draft in one statement. Returns false if another user was
+     * faster.
+     */
     boolean done(String id, UUID person, Instant at, UUID entry, DeployedForm form, String data) {
         return jdbc.sql(
                                 """
@@ -310,7 +313,7 @@ class TaskTable {
                 == 1;
     }
 
-    /** Marks a task done whose content lies elsewhere: a ballot. */
+    /** Marks a task done whose answers are stored elsewhere, such as a ballot. */
     void doneElsewhere(String id, @Nullable UUID person, Instant at) {
         jdbc.sql(
                         "UPDATE inbox_task SET state = 'DONE', done_at = :at, done_by = :person WHERE id = :id AND state = 'OPEN'")
@@ -336,7 +339,7 @@ class TaskTable {
                 .update();
     }
 
-    /** False if the task is not free any more. */
+    /** Returns false if the task is closed or another user has claimed it. */
     boolean assign(String id, UUID person) {
         return jdbc.sql(
                                 "UPDATE inbox_task SET assignee = :person WHERE id = :id AND state = 'OPEN' AND (assignee IS NULL OR assignee = :person)")
@@ -375,7 +378,7 @@ class TaskTable {
                 .update();
     }
 
-    /** Others have it from now on, without what was typed before. */
+    /** Replaces the task's audience and deletes its draft. */
     void address(String id, Collection<String> keys) {
         address(id, keys, Set.of());
     }

@@ -19,19 +19,22 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.stereotype.Component;
 import org.springframework.util.function.SingletonSupplier;
 
-/** Tells of every task what it is about, for all lists in which tasks stand: a step has the same name in every project. */
+/**
+ * Builds the caption (subject, project and initiative) that lists show below each task's name, because a step has the same
+ * name in every project.
+ */
 @Component
 public class TaskThings {
 
-    /** @param subject what its process tells about it: the condition, the firm, the matter that is voted */
+    /** @param subject the subject that its process supplies, such as the condition, the firm or the matter being voted on */
     public record Thing(@Nullable String subject, @Nullable Named project, @Nullable Named initiative) {
 
-        /** The narrowest first, and nothing twice. */
+        /** Joins the parts, most specific first and without repetition. */
         public String said() {
             return joined(subject, name(project), name(initiative));
         }
 
-        /** The same on a page of the initiative, whose name stands above and need not end a title. */
+        /** Returns the caption for a page of the initiative, without the initiative's name. */
         public String saidInInitiative() {
             String end = ": " + name(initiative);
             String there = subject != null && subject.endsWith(end)
@@ -40,7 +43,7 @@ public class TaskThings {
             return joined(there, name(project));
         }
 
-        /** The same on a page of the project. */
+        /** Returns the caption for a page of the project. */
         public String saidInProject() {
             return joined(subject);
         }
@@ -81,7 +84,7 @@ public class TaskThings {
         this.unavailable = unavailable;
     }
 
-    /** By the id of the task. */
+    /** Returns the captions by task id. */
     public Map<String, Thing> of(List<TaskRow> rows) {
         Map<UUID, String> initiativeNames = initiatives.names(rows.stream()
                 .map(TaskRow::initiative)
@@ -99,7 +102,7 @@ public class TaskThings {
                                 named(row.initiative(), initiativeNames))));
     }
 
-    /** What these tasks are or were about, their initiatives included, by their ids. */
+    /** Returns the full captions of these open or completed tasks, by id. */
     public Map<String, String> said(Collection<String> tasks) {
         return tasks.isEmpty()
                 ? Map.of()
@@ -109,9 +112,9 @@ public class TaskThings {
     }
 
     /**
-     * The same behind the name of the step, for whoever has nothing but the ids.
+     * Returns each task's name followed by its caption, by id.
      *
-     * @param titles says in the reader's language what a task is about
+     * @param titles translates a task's subject into the user's language
      */
     public Map<String, String> named(Collection<String> tasks, UnaryOperator<String> titles) {
         if (tasks.isEmpty()) {
@@ -128,7 +131,7 @@ public class TaskThings {
                                         .said()))));
     }
 
-    /** What these tasks are or were about in their initiative, by their ids: just as lists of open ones say it. */
+    /** Returns the captions without the initiative, by task id, as the lists of open tasks show them. */
     public Map<String, String> subjects(Collection<String> tasks) {
         if (tasks.isEmpty()) {
             return Map.of();
@@ -147,12 +150,15 @@ public class TaskThings {
         return said;
     }
 
-    /** Ids of the tasks that these projects have or had: histories keep a task, and name its project. */
+    /**
+     * Returns the ids of these projects' current and past tasks. Audit entries store only the task's id, but are shown with
+     * its project.
+     */
     public List<UUID> ofProjects(Collection<UUID> projects) {
         return projects.isEmpty() ? List.of() : table.ofProjects(projects);
     }
 
-    /** Nothing is asked where no task is about a project. */
+    /** Runs no query if no task belongs to a project. */
     private Map<UUID, String> projectNames(List<TaskRow> rows) {
         Set<UUID> ids =
                 rows.stream().map(TaskRow::project).filter(Objects::nonNull).collect(Collectors.toSet());
@@ -163,7 +169,7 @@ public class TaskThings {
                         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    /** Nothing is asked where no task is of a process that tells. */
+    /** Calls a source only if one of the tasks belongs to a process that it covers. */
     private Map<String, String> told(List<TaskRow> rows) {
         Map<String, String> all = new HashMap<>();
         subjects.obtain().forEach(teller -> {

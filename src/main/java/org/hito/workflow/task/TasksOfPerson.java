@@ -1,9 +1,8 @@
 package org.hito.workflow.task;
 
 /**
- * The statement that lists open tasks of a person by their day. However many others there are, it reads about as many as it shows:
- * it begins with what the person answers to, with what the person has taken, or with the tasks of the one initiative that is asked
- * for.
+ * Builds the SQL that lists a person's open tasks by due date. It reads about as many rows as it returns, because it starts
+ * from the person's audience keys, their claimed tasks, or the tasks of the requested initiative.
  */
 final class TasksOfPerson {
 
@@ -13,19 +12,19 @@ final class TasksOfPerson {
 
     private static final String KEYS = "unnest(CAST((SELECT :keys) AS text[]))";
 
-    /** Those of a role by due date. The unknown limit makes PostgreSQL follow the index, however few rows it expects. */
+    /** A role's tasks by due date. The unknown limit makes PostgreSQL use the index, however few rows it expects. */
     private static final String ROWS =
             """
             (SELECT * FROM inbox_audience a WHERE split_part(a.key, '@', 1) = held.role AND a.due IS NOT NULL %s
               ORDER BY a.due, a.task LIMIT (SELECT NULL::int))""";
 
-    /** Those of a role on one day, in their order: few enough to be sorted before anything else is asked of them. */
+    /** A role's tasks on one day, in order. They are few enough to sort before filtering. */
     private static final String OF_DAY =
             """
             (SELECT * FROM inbox_audience a WHERE split_part(a.key, '@', 1) = held.role %s
               ORDER BY a.due, a.task OFFSET 0)""";
 
-    /** Of each key no more than is shown, and then the first of all these. */
+    /** Takes at most one page of tasks per key, and then the first of all these. */
     private static final String OF_ALL =
             """
             SELECT t.* FROM inbox_task t WHERE t.id IN (%s) ORDER BY t.due_order, t.id LIMIT :rows
@@ -38,7 +37,7 @@ final class TasksOfPerson {
               WHERE a.key = wanted.key AND a.due IS NOT NULL %s ORDER BY a.due, a.task LIMIT :rows) AS first
             """;
 
-    /** Where teams or groups are too many to name, each role goes through its tasks until enough of them are the person's. */
+    /** For a person in too many teams or groups to list, reads each role's tasks until enough of them are the person's. */
     private static final String BY_ROLE =
             """
             SELECT first.task FROM unnest(CAST((SELECT :roles) AS text[])) AS held (role) CROSS JOIN LATERAL (
@@ -56,19 +55,19 @@ final class TasksOfPerson {
     private TasksOfPerson() {}
 
     /**
-     * Asks for what the answers bind.
+     * Returns the SQL, whose parameters {@code answers} binds.
      *
-     * @param ofInitiative only those of {@code :initiative}
-     * @param scope whether those that the person has taken, those that are free, or both
-     * @param goesOn only those after {@code :afterDue} and {@code :afterId}
+     * @param ofInitiative only the tasks of {@code :initiative}
+     * @param scope claimed tasks, unclaimed tasks, or both
+     * @param goesOn only the tasks after {@code :afterDue} and {@code :afterId}
      */
     static String sql(Audience.Answers answers, boolean ofInitiative, MyTasks.Scope scope, boolean goesOn, int rows) {
         return atMost(rows, sql(answers, ofInitiative, scope, goesOn));
     }
 
     /**
-     * Planning these takes longer than answering them, and PostgreSQL keeps a plan only where no parameter would make it cheaper. So the
-     * limit is written out, and who asks and how many keys there are is hidden in subqueries.
+     * Planning these queries takes longer than running them, and PostgreSQL caches a plan only if no parameter would make it
+     * cheaper. So the limit is inlined, and the person and the number of keys are hidden in subqueries.
      */
     private static String atMost(int rows, String sql) {
         return sql.replace(":rows", String.valueOf(rows)).replace(":person", "(SELECT :person)");

@@ -10,7 +10,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Who did the tasks of a process, for following it; for whoever may see the initiative it belongs to. */
+/**
+ * Lists a process's tasks and who did them, for tracking its progress. The caller checks that the user may see the
+ * initiative.
+ */
 @Component
 public class TasksOfProcess {
 
@@ -48,7 +51,7 @@ public class TasksOfProcess {
                 .list();
     }
 
-    /** A task of a process, by when it came up. */
+    /** A task of a process instance, with its creation time. */
     public record TaskOf(String id, String processInstance, String element, Instant created) {}
 
     /** All tasks that these processes ever had. */
@@ -60,7 +63,7 @@ public class TasksOfProcess {
                 .list();
     }
 
-    /** Keys of everything that ever had a task in an initiative. */
+    /** Returns the business keys of all processes that ever had a task in the initiative. */
     public Set<String> keysIn(UUID initiative) {
         return keysIn(Set.of(initiative));
     }

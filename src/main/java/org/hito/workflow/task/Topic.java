@@ -7,10 +7,10 @@ import org.hito.platform.Ids;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a start form is filled in about; each topic has a draft of its own.
+ * The subject of a start form. Each topic has its own draft.
  *
- * @param about the initiative, body, firm ... that the form was asked for, or null for the community
- * @param chosen what was chosen on the way to the form, a firm for instance, or null
+ * @param about the initiative, body or firm that the form was opened for, or null for the community
+ * @param chosen a record, such as a firm, that was chosen before opening the form, or null
  */
 public record Topic(@Nullable UUID about, @Nullable UUID chosen) {
 
@@ -22,13 +22,13 @@ public record Topic(@Nullable UUID about, @Nullable UUID chosen) {
                 parts.length == 1 ? null : Ids.find(parts[1]).orElse(null));
     }
 
-    /** @param thing its id, or whatever else tells it from others of its kind */
+    /** @param thing its id, or any other text that identifies it */
     Topic choosing(String thing) {
         return new Topic(
                 about, Ids.find(thing).orElseGet(() -> UUID.nameUUIDFromBytes(thing.getBytes(StandardCharsets.UTF_8))));
     }
 
-    /** The same with what was chosen on the way to the page that sends the form, where nothing else tells it. */
+    /** Adds the choice that the submitting page carries, unless this topic already has one. */
     Topic on(@Nullable String page) {
         Topic sent = page == null ? this : of(page);
         return chosen == null && Objects.equals(sent.about, about) ? sent : this;

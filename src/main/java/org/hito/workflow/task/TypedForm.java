@@ -14,9 +14,9 @@ import org.springframework.util.MultiValueMap;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A form as it was typed on its page, which works without script.
+ * A form's raw input from an HTML page, which works without JavaScript.
  *
- * @param initial what the form began with
+ * @param initial the form's initial data
  */
 public record TypedForm(FormSchema schema, ObjectNode initial, MultiValueMap<String, String> typed) {
 
@@ -28,7 +28,7 @@ public record TypedForm(FormSchema schema, ObjectNode initial, MultiValueMap<Str
         return of(handed.schema(), handed.initial(), params);
     }
 
-    /** Parameters of the page without what is the frame's. */
+    /** Returns the request parameters without the CSRF token and the idempotency key. */
     public static MultiValueMap<String, String> plain(MultiValueMap<String, String> params) {
         MultiValueMap<String, String> all = new LinkedMultiValueMap<>(params);
         all.remove("_csrf");
@@ -36,7 +36,7 @@ public record TypedForm(FormSchema schema, ObjectNode initial, MultiValueMap<Str
         return all;
     }
 
-    /** Only the fields were changed, a row added for instance; nothing is sent yet. */
+    /** Whether the user only edited the form, for example by adding a row, without submitting it. */
     public boolean isEdit() {
         return FormBody.isEdit(typed);
     }
@@ -45,7 +45,7 @@ public record TypedForm(FormSchema schema, ObjectNode initial, MultiValueMap<Str
         return FormBody.decode(schema, typed, initial);
     }
 
-    /** The fields with everything that was typed. */
+    /** Builds the view that shows the form again with all its input. */
     public FormView again(List<FieldError> errors, MessageSource messages, Locale locale) {
         ObjectNode data = FormData.overlay(schema, FormBody.edit(schema, typed, initial), initial);
         return FormView.of(schema, data, errors, messages, locale);

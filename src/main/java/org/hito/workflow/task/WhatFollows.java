@@ -15,26 +15,26 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** What comes after a step that somebody did: the next one of the same thing if it is theirs, and what others do now. */
+/** Finds what follows a completed task: the user's next task for the same record, or else a message about what others do now. */
 @Component
 public class WhatFollows {
 
     private static final String SAID = "inbox.now.";
 
     /**
-     * @param task that the acting person may go on with, or null
-     * @param said what happens now, in the reader's language
+     * @param task the task that the current user can continue with, or null
+     * @param said a message about what happens next, in the user's language
      */
     public record Following(@Nullable String task, String said) {}
 
-    /** Tells for whom an open task waits; implemented where the holders of all roles are known. */
+    /** Names the people whom an open task waits for. The module that knows the holders of all roles implements it. */
     public interface Doers {
 
         /** Their names, in order. */
         List<String> named(TaskRow open);
     }
 
-    /** Ours: more names say less than none. */
+    /** A longer list of names would not help. The limit is Hito's own choice. */
     private static final int MOST_NAMES = 3;
 
     private final MyTasks myTasks;
@@ -81,7 +81,7 @@ public class WhatFollows {
             return new Following(next.get(), say("inbox.completed.next"));
         }
         Instant since = row.doneAt();
-        // Whoever answers for a seat does not see the work that their answer sets off.
+        // The holder of a seat does not see the work that their answer starts.
         List<TaskRow> opened = since == null || row.seat() != null ? List.of() : table.openedAfter(row, since);
         Optional<TaskRow> ahead = opened.stream().findFirst().or(() -> open.stream()
                 .filter(it -> !ShippedModels.hasForm(it.form()))
@@ -99,7 +99,7 @@ public class WhatFollows {
                         .isPresent();
     }
 
-    /** Steps of which people ask until when have a sentence of their own. */
+    /** Steps whose deadline users want to know have their own message. */
     private String now(TaskRow opened) {
         String own = SAID + opened.kebab() + (opened.due() == null ? ".open" : "");
         String day = opened.due() == null ? "" : moments.day(opened.due());
@@ -107,7 +107,7 @@ public class WhatFollows {
         return said == null || said.isEmpty() ? next(opened, day) : said;
     }
 
-    /** What it is about, who does it and until when, as far as it is known. */
+    /** Describes the next task: its subject, who does it and its due date, as far as they are known. */
     private String next(TaskRow opened, String day) {
         String about = things.of(List.of(opened)).values().stream()
                 .map(TaskThings.Thing::saidInInitiative)

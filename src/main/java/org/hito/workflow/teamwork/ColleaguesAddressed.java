@@ -4,7 +4,7 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * A team member has given colleagues a to-do, completed theirs or mentioned them.
+ * Published when a team member gives colleagues a to-do, completes theirs or mentions them.
  *
  * @param event the texts are {@code notice.<event>} and {@code notification.<event>.*}
  */

@@ -6,10 +6,10 @@ import org.hito.platform.PageOf;
 import org.springframework.util.unit.DataSize;
 
 /**
- * What the fragment {@code inbox/conversation} shows.
+ * The view model of the fragment {@code inbox/conversation}.
  *
  * @param thread the path that lists all comments and receives new ones
- * @param colleagues those whom the current user can mention
+ * @param colleagues the people whom the current user can mention
  */
 public record Conversation(
         String thread,

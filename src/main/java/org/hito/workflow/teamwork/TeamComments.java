@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.servlet.autoconfigure.MultipartProperties;
 import org.springframework.stereotype.Component;
 
-/** Reads comments for the team of an initiative and for auditors. For anybody else a conversation does not exist. */
+/** Reads comments for the team of an initiative and for auditors. Other users get "not found". */
 @Component("teamComments")
 public class TeamComments implements SubjectLoader<CommentSubject> {
 

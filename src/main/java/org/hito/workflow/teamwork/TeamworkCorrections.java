@@ -47,7 +47,7 @@ public class TeamworkCorrections {
         return new FormPrefill(null, todos.formOptions(initiative));
     }
 
-    /** Withdraws the notices of a to-do that was annulled or reassigned, and notifies a new assignee. */
+    /** Withdraws the notifications of a to-do that was annulled or reassigned, and notifies a new assignee. */
     public void todoChanged(UUID id, UUID formerAssignee) {
         Optional<Todo> todo = table.find(id);
         if (todo.filter(it -> it.assignee().equals(formerAssignee)).isEmpty()) {
@@ -70,7 +70,7 @@ public class TeamworkCorrections {
                 .unless(!author.equals(actor.person()), () -> new NotAllowed("problem.comment-not-yours"));
     }
 
-    /** Withdraws the notices of a conversation whose last comment was annulled. */
+    /** Withdraws the notifications of a conversation whose last comment was annulled. */
     public void commentChanged(String kind, UUID subject) {
         if (commentTable.about(subject, null, 1).items().isEmpty()) {
             notices.withdraw(CommentSubject.thread(kind, subject));

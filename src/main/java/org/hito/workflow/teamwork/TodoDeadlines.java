@@ -3,7 +3,7 @@ package org.hito.workflow.teamwork;
 import org.hito.workflow.deadline.DeadlineSource;
 import org.springframework.stereotype.Component;
 
-/** Open to-dos. */
+/** Supplies the due dates of open to-dos to the calendar and the task list. */
 @Component
 class TodoDeadlines implements DeadlineSource {
 

@@ -19,7 +19,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Any signed-in person may read any model: it holds no data of an initiative. */
+/** Serves process models as BPMN XML. Any signed-in user may read them, because they hold no data of an initiative. */
 @RestController
 class ModelApi {
 
@@ -43,7 +43,7 @@ class ModelApi {
         String xml = (version == null ? models.xml(definitionId, locale) : models.xml(definitionId, version, locale))
                 .orElseThrow(() -> new NotFound("problem.model-not-found"));
         return ResponseEntity.ok()
-                // a reader meets the same diagram again and again; a weak mark, for a strong one forbids to compress
+                // Users load the same diagram often. The ETag is weak, because a strong one prevents compression.
                 .cacheControl(CacheControl.noCache().cachePrivate())
                 .eTag("W/\"" + DigestUtils.md5DigestAsHex(xml.getBytes(StandardCharsets.UTF_8)) + "\"")
                 .contentType(new MediaType(MediaType.APPLICATION_XML, StandardCharsets.UTF_8))

@@ -1,3 +1,3 @@
-/** Deployed models over HTTP: diagrams as BPMN XML with labels in the reader's language. */
+/** Serves deployed models as BPMN XML, with labels in the user's language. */
 @org.jspecify.annotations.NullMarked
 package org.hito.workflow.engine.web;

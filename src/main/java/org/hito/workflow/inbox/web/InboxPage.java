@@ -23,7 +23,7 @@ import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** Shows the current user's pending work. Notices appear only above the unfiltered list. */
+/** Shows the current user's pending work. Notifications appear only above the unfiltered list. */
 @Controller
 class InboxPage {
 

@@ -6,7 +6,7 @@ import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** What a field that asks for an economic activity offers while somebody types; the list is public. */
+/** Serves the autocomplete suggestions for economic activity fields. The list is public. */
 @Controller
 class NamesOfActivities {
 

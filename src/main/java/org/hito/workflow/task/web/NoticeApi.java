@@ -14,13 +14,13 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Things to know in the inbox, with nothing to do. */
+/** The REST endpoint that lists the current user's notifications. */
 @RestController
 @RequestMapping("/api/notices")
 class NoticeApi {
 
     /**
-     * @param text the notice in the asked language
+     * @param text the notification in the requested language
      * @param path the page that it is about, if there is one
      */
     record NoticeJson(

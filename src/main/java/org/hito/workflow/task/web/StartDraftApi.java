@@ -21,7 +21,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/** What somebody has typed so far into a start form, by API; the form itself is always handed out blank. */
+/** The REST endpoints for the current user's drafts of start forms. The API always returns the form itself without the draft. */
 @RestController
 @RequestMapping("/api/forms/{formId}/draft")
 @NotACommand(NotACommand.Reason.FORM_SUPPORT)
@@ -71,7 +71,7 @@ class StartDraftApi {
         drafts.drop(handed(formId, initiative, body, about));
     }
 
-    /** The form, asked for under the same names as when it is handed out. */
+    /** Loads the form from the same parameters as the endpoint that returns it. */
     private TaskForms.Handed handed(
             String formId, @Nullable UUID initiative, @Nullable UUID body, @Nullable UUID about) {
         return drafts.handed(formId, initiative != null ? initiative : body != null ? body : about);

@@ -15,7 +15,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** The draft that the page of a start form keeps by itself. */
+/** Receives the drafts that start form pages save automatically. */
 @Controller
 @NotACommand(NotACommand.Reason.FORM_SUPPORT)
 class StartDraftPages {
@@ -26,7 +26,7 @@ class StartDraftPages {
         this.drafts = drafts;
     }
 
-    /** @param initiative the topic as pages named it before there were others */
+    /** @param initiative the topic as older pages send it */
     @PostMapping("/forms/{formId}/draft")
     ResponseEntity<Void> keep(
             @PathVariable String formId,

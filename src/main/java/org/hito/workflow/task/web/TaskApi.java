@@ -38,7 +38,7 @@ import tools.jackson.databind.node.ObjectNode;
 @NotACommand(NotACommand.Reason.TASK)
 class TaskApi {
 
-    /** A form as it is handed out. */
+    /** A form's schema and initial data. */
     record FormView(@Schema(implementation = FormDefinition.class) ObjectNode schema, ObjectNode data) {
         static FormView of(TaskForms.Handed handed) {
             return new FormView(handed.schema().json(), handed.readable());
@@ -163,7 +163,7 @@ class TaskApi {
         return response;
     }
 
-    /** The data, or null; whoever may not see the task does not learn that something else was wrong. */
+    /** Returns the data, or null. Access to the task is checked first, so that a user without it learns of no other error. */
     private @Nullable ObjectNode data(String id, SentForm sent) {
         if (!sent.unknown().isEmpty()) {
             submission.nothingBeside(sent, tasks.view(id).form());

@@ -40,7 +40,7 @@ import org.springframework.web.multipart.MultipartFile;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The page of a task; it works without script. */
+/** The page of a task. It works without JavaScript. */
 @Controller
 class TaskPages {
 
@@ -90,7 +90,10 @@ class TaskPages {
         return "inbox/task-diagram";
     }
 
-    /** Every button of the form: complete it, keep a draft, or change the page (a row more, a file less). */
+    /**
+     * Handles every button of the form: completing the task, saving a draft, or editing the form (adding a row, removing a
+     * file).
+     */
     @PostMapping("/tasks/{id}")
     @NotACommand(value = NotACommand.Reason.TASK, api = "POST /api/tasks/{id}/complete")
     String submit(
@@ -140,7 +143,7 @@ class TaskPages {
         return next(id, flash);
     }
 
-    /** The usual button confirms nothing. Only the one beside the doubts does. */
+    /** The ordinary submit button does not confirm plausibility warnings. Only the button next to them does. */
     private boolean completeIfConfirmed(String id, ObjectNode data, MultiValueMap<String, String> typed) {
         Map<String, List<String>> answer = "anyway".equals(typed.getFirst(FormBody.ACTION)) ? typed : Map.of();
         transaction.executeWithoutResult(status -> {
@@ -152,7 +155,7 @@ class TaskPages {
         return OpenDoubts.areConfirmed(answer);
     }
 
-    /** What is sent is the draft until it is taken: whoever leaves a refusal to look something up finds it all again. */
+    /** Stores the input as a draft until it is accepted, so that a user who leaves the page after a rejection loses nothing. */
     private ObjectNode keep(String id, Handed handed, MultiValueMap<String, String> typed) {
         ObjectNode data = browser.decode(handed.schema(), typed, handed.initial());
         Idempotency.prepare(() -> handle.typed(id, data));
@@ -171,7 +174,7 @@ class TaskPages {
         return "inbox/task";
     }
 
-    /** The draft that the page keeps by itself. */
+    /** Receives the draft that the page saves automatically. */
     @PostMapping("/tasks/{id}/draft")
     @NotACommand(NotACommand.Reason.FORM_SUPPORT)
     ResponseEntity<Void> draft(@PathVariable String id, @RequestParam MultiValueMap<String, String> params) {
@@ -179,7 +182,7 @@ class TaskPages {
         return ResponseEntity.noContent().build();
     }
 
-    /** The fields again, after an answer on which others depend. */
+    /** Re-renders the fields after an answer that others depend on has changed. */
     @PostMapping("/tasks/{id}/fields")
     @NotACommand(NotACommand.Reason.FORM_SUPPORT)
     String fields(
@@ -205,7 +208,10 @@ class TaskPages {
         return "redirect:/inbox";
     }
 
-    /** What is offered belongs to what was being worked on, or is the inbox; what others do now is said in a sentence. */
+    /**
+     * Redirects to the user's next task for the same record, or else to the task list. A flash message says what others do
+     * now.
+     */
     private String next(String done, RedirectAttributes flash) {
         WhatFollows.Following following = follows.after(done);
         flash.addFlashAttribute("notice", following.said());

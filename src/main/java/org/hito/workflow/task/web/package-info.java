@@ -1,3 +1,3 @@
-/** Tasks over HTTP: the contract's endpoints and the pages of inbox and task. */
+/** The REST endpoints and pages for tasks. */
 @org.jspecify.annotations.NullMarked
 package org.hito.workflow.task.web;
