@@ -25,8 +25,8 @@ import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /**
- * What follows {@code java -jar hito.jar}. Spring settings may appear anywhere. Every other argument must be a known command or option,
- * so that a typing error never starts a server.
+ * Parses the arguments of {@code java -jar hito.jar}. Spring settings may appear anywhere. Every other argument must be a
+ * known command or option, so that a typing error never starts a server.
  */
 @Command(
         name = "java -jar hito.jar",

@@ -22,8 +22,8 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What the demonstration community shows of a council at work, as its people read it. The first test by name: it plays the
- * demonstration for all processes while the others do what needs none.
+ * Tests the council's work in the demonstration community, as its users see it. It is the first test by name, so that it
+ * builds the demonstration data for all test JVMs while the others run tests that need none.
  */
 @DemoTest
 class DemonstrationTest {

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every word that a person reads comes from {@code i18n}, Spanish first, English complete. */
+/** Checks that all user-facing text comes from {@code i18n}, with Spanish as the default and a complete English translation. */
 class LanguagesTest {
 
     private static final Path I18N = Path.of("src/main/resources/i18n");

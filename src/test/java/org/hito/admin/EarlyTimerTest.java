@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** The engine keeps a copy of each deadline; what it closes goes by the deadline itself. */
+/** Checks that a timer follows the real deadline, not the engine's copy of it. */
 @HitoTest
 class EarlyTimerTest {
 

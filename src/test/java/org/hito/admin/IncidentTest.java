@@ -15,7 +15,10 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.test.web.servlet.MockMvc;
 
-/** A step that failed for the last time stops a matter: whoever can mend it is told, and whoever waits for it. */
+/**
+ * Checks that a job that has failed its last retry blocks its matter, and that both administrators and waiting users are
+ * informed.
+ */
 @HitoTest
 class IncidentTest {
 

@@ -31,7 +31,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** What is solved does not pile up on a start page: the last few are there, until their reader puts them away. */
+/** Checks that the start page shows only the last few resolved alarms, until the user dismisses them. */
 @DemoTest
 class SolvedAlarmsIT {
 

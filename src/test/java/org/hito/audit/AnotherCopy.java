@@ -8,7 +8,7 @@ import org.hito.platform.Actor;
 import org.hito.platform.MovableClock;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** A second copy of the application on the same database, which signs checkpoints with a key and in a folder of its own. */
+/** A second instance of the application on the same database, which signs checkpoints with its own key and folder. */
 public final class AnotherCopy {
 
     private final Checkpoints checkpoints;

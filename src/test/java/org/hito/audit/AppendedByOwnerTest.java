@@ -19,7 +19,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.util.FileSystemUtils;
 
-/** Whoever has the database can chain an entry rightly, but has no key of Hito's to sign it with. */
+/**
+ * Checks that entries appended by the database's owner are detected: they can be chained correctly, but not signed with
+ * Hito's key.
+ */
 class AppendedByOwnerTest {
 
     @TempDir

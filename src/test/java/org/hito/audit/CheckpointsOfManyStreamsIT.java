@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Among many streams most checkpoints list only those that moved. All that is found with few is found with many, and costs no more room. */
+/** Checks that with many audit streams, incremental checkpoints detect the same tampering and take no more space. */
 class CheckpointsOfManyStreamsIT extends CheckpointsTest {
 
     private static final int MANY = 60;

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.util.FileSystemUtils;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What the owner of the database changes is found by what lies outside it, however long ago; what nobody changed is quiet. */
+/** Checks that external checkpoints reveal changes by the database's owner, however old, and raise no false alarms. */
 class CheckpointsTest {
 
     @TempDir

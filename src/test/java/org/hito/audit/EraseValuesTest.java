@@ -16,7 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.dao.DataAccessException;
 
-/** One value goes and the others still prove, in entries of today and in those that have one commitment to all of them. */
+/**
+ * Checks that erasing one value leaves the others provable, in current entries and in those with a single commitment to all
+ * values.
+ */
 class EraseValuesTest {
 
     private static final ErasedWords ANA = new ErasedWords(List.of("Ana Luz", "ana@example.org"), "[borrado]");

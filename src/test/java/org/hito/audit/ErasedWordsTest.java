@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A name goes in whatever spelling an address or JSON gave it, and other words stay. */
+/** Checks that a name is erased in any URL or JSON encoding, and that other words remain. */
 class ErasedWordsTest {
 
     private static Connection database;

@@ -20,7 +20,7 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Comparisons leave some things out. Whoever has the database cannot hide a change by making another thing look like one of those. */
+/** Checks that the database's owner cannot hide a change by disguising it as something that the comparisons ignore. */
 @DemoTest
 class HiddenByListsIT {
 

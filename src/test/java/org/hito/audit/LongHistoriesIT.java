@@ -21,7 +21,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.PlatformTransactionManager;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A page reads of a long history only what names its records, and tells the same as if it had read all of it. */
+/** Checks that a page reads only the relevant entries of a long audit stream, with the same result as reading all of them. */
 @DemoTest
 class LongHistoriesIT {
 

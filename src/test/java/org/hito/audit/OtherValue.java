@@ -4,7 +4,7 @@ import java.util.function.BooleanSupplier;
 import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** Another value than the one that stands in a column, of the same type, as SQL. */
+/** Builds the SQL for a different value of the same type as a column's current one. */
 final class OtherValue {
 
     /** What may stand in the place of a letter: all that could lead whoever reads it astray. */

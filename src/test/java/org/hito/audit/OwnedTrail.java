@@ -18,7 +18,7 @@ import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A trail on a database of its own, and what the database's owner can do to it. */
+/** An audit log in a separate database, with the ways in which the database's owner can tamper with it. */
 final class OwnedTrail implements AutoCloseable {
 
     private final Path data;

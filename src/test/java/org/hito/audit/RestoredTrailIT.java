@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** A backup that was made while people worked comes back with a trail that fits its checkpoints, and says that it came back. */
+/** Checks that a backup taken under load restores an audit log that matches its checkpoints and records the restore. */
 class RestoredTrailIT {
 
     @TempDir

@@ -6,7 +6,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** Small changes of one row, drawn by chance, as whoever owns the database can make them. */
+/** Makes small random changes to single rows, as the database's owner could. */
 final class SpoiledRecords {
 
     /**

@@ -44,8 +44,8 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Whatever the database's owner changes in one row behind a ballot, a resolution, money, a seat, minutes, a condition or a file is named. One
- * thing at a time, which is put back before the next.
+ * Checks that any change to one row of a ballot, decision, ledger, seat, minutes, condition or file is reported. Each change
+ * is undone before the next.
  */
 @DemoTest
 class SpoiledRecordsIT {

@@ -13,7 +13,7 @@ import org.hito.audit.TrailVerifier.Verdict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** Changes of the trail that are drawn by chance, as whoever owns the database can make them. */
+/** Makes random changes to the audit log, as the database's owner could. */
 final class SpoiledTrail {
 
     /** Single changes have as many entries between them that none hides another. */

@@ -39,8 +39,8 @@ import org.springframework.util.FileSystemUtils;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Whatever the database's owner changes in a whole community is found and named. Many changes are made at once in a transaction that is
- * rolled back, so that all of them are looked for by few checks.
+ * Checks that any tampering in a whole community is detected and reported. Many changes are made in one transaction that is
+ * rolled back, so that few checks cover them all.
  */
 @DemoTest
 class ThousandChangesIT {

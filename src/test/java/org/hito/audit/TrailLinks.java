@@ -2,7 +2,7 @@ package org.hito.audit;
 
 import java.util.Collection;
 
-/** The arithmetic of the trail, for whoever makes a whole trail at once. */
+/** Computes the audit log's hashes, for tests that build a whole log at once. */
 public final class TrailLinks {
 
     private static final String END = "\"seq\":";

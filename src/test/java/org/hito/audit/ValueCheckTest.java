@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What stands beside the values and is hashed with none of them counts as well. */
+/** Checks that the data stored beside an entry's values, which no value's hash covers, are verified too. */
 class ValueCheckTest {
 
     private static final String DATA = "{\"grounds\":\"good\",\"vote\":\"APPROVE\"}";

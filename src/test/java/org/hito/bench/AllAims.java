@@ -16,7 +16,7 @@ import org.hito.journey.ReadyTasks;
 import org.hito.platform.database.ServedDatabase;
 import org.springframework.util.FileSystemUtils;
 
-/** Starts what is measured and what it is measured beside, one part of the table after the other. */
+/** Runs each benchmark with its reference system, one section of the results table at a time. */
 final class AllAims {
 
     /** Parts by their names, for whoever works on one of them. */

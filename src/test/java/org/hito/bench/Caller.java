@@ -8,7 +8,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 
-/** Whoever calls an interface: the same client for Hito and for the engine. */
+/** The HTTP client that calls both Hito's REST API and the engine's. */
 final class Caller {
 
     private static final int OK = 200;

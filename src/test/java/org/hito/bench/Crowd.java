@@ -16,7 +16,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/** Many people at once who open a page as soon as they have the one before, and ten times as many who read it first. */
+/** Simulates many concurrent users who open pages without pausing, and ten times as many who read each page first. */
 final class Crowd {
 
     private static final int PEOPLE = 50;

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.springframework.web.util.HtmlUtils;
 
-/** Where the filters of a page lead, one field at a time: no link leads to what people choose and type. */
+/** Generates the URLs that a page's filters lead to, one field at a time, because no link leads to them. */
 final class Filters {
 
     private static final Pattern FORM = Pattern.compile("<form([^>]*method=\"get\"[^>]*)>(.*?)</form>", Pattern.DOTALL);

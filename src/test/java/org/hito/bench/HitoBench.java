@@ -14,8 +14,9 @@ import org.junit.jupiter.api.Test;
 import org.springframework.util.FileSystemUtils;
 
 /**
- * All that we hold ourselves to, in one table: Hito beside the engine's own REST interface, beside a bare starter, and beside
- * itself with the demonstration alone. Servers run as processes of their own and end with the bench, their data go.
+ * Measures all performance targets in one table. It compares Hito with the engine's own REST API, with a bare starter, and
+ * with itself on the demonstration data alone. Servers run in separate processes, and they and their data are removed
+ * afterwards.
  */
 class HitoBench {
 

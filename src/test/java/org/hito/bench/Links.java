@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import org.hito.bench.data.GrowingPages.Page;
 import org.springframework.web.util.HtmlUtils;
 
-/** Finds pages as people do, by following links: a list of them has only those that somebody thought of. */
+/** Finds pages by following links, because a hand-written list would miss some. */
 public final class Links {
 
     /** Answers the page, if the reader may open it. */

@@ -14,7 +14,7 @@ import org.hito.journey.ReadyTasks;
 import org.hito.platform.database.ServedDatabase;
 import org.hito.platform.database.TestServer;
 
-/** The first page of somebody's open tasks, by REST, with few and with many of them. */
+/** Benchmarks the first page of a user's open tasks through the REST API, with few and with many tasks. */
 final class OpenTasks {
 
     static final int FEW = 1_000;

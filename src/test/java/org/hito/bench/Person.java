@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Somebody of the demonstration who has signed in and opens pages, without what a browser does with them. */
+/** A signed-in demonstration user who requests pages without rendering them. */
 final class Person {
 
     private static final Pattern TOKEN = Pattern.compile("name=\"_csrf\"[^>]*value=\"([^\"]+)\"");

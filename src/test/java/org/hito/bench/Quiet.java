@@ -11,7 +11,7 @@ import java.time.Duration;
 import org.awaitility.Awaitility;
 import org.hito.platform.database.ServedDatabase;
 
-/** Waits for two quiet cores: what a server does by itself after its data have grown would be measured as if pages did it. */
+/** Waits for two idle cores, so that a server's background work after its data have grown is not measured as page time. */
 final class Quiet {
 
     /** Of all cores; asking takes a little of them itself. */

@@ -13,7 +13,7 @@ import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.test.context.TestConfiguration;
 import org.springframework.context.annotation.Bean;
 
-/** Lists what goes to the database and waits for an answer: executed statements and batches, commits and rollbacks. */
+/** Records the database round trips: executed statements and batches, commits and rollbacks. */
 @TestConfiguration(proxyBeanMethods = false)
 class RoundTrips {
 

@@ -22,7 +22,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** SQL round trips of the two commands that people wait for; exact, so an unexplained one more fails. */
+/** Counts the SQL round trips of the two commands that users wait for. The count is exact, so one more fails the test. */
 @DemoTest
 @Import(RoundTrips.class)
 @OwnContext("counts round trips in the data source")

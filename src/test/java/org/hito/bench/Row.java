@@ -6,9 +6,9 @@ import java.util.Locale;
 import java.util.function.DoubleFunction;
 
 /**
- * One line of the table: what was measured, beside what, and whether their ratio is what we aim at.
+ * One row of the results table: a measurement, its reference, and whether their ratio meets the target.
  *
- * @param control the same side measured twice, one by the other: far from 1, the machine was busy; 0 for what is counted
+ * @param control the ratio of two measurements of the same side; far from 1 means that the machine was busy; 0 for counts
  */
 record Row(String name, String ours, String beside, double ratio, Aim aim, double control) {
 

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.hito.platform.database.ServedDatabase;
 import org.hito.testing.ChildJvm;
 
-/** A server in a process of its own, on a free port of the loopback address; ends as an operator ends it. */
+/** A server in a separate process, on a free loopback port. It is stopped as an operator would stop it. */
 final class Server implements AutoCloseable {
 
     static final Path JAR = Path.of("target", "hito.jar");

@@ -22,7 +22,10 @@ import org.hito.platform.database.TestServer;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
-/** Of all pages that links and filters lead to, and those that grow with a community, the ones that take longest with the large data. */
+/**
+ * Finds the slowest pages on the large data set, among those that links and filters lead to and those that grow with a
+ * community.
+ */
 final class SlowestPage {
 
     private static final double AT_ONCE = Duration.ofMillis(100).toNanos();

@@ -6,7 +6,7 @@ import java.util.List;
 import org.hito.bench.Row.Aim;
 import org.hito.bench.bare.BareStarter;
 
-/** A later start of the jar, with data that are there, beside a later start of a bare starter with data of its own. */
+/** Compares the restart time of the jar with that of a bare starter, each with existing data. */
 final class Starts {
 
     private static final int TURNS = 3;

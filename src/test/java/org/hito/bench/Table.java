@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** All rows, as a table of Markdown: on the console, and in a file that grows with each row. */
+/** Prints the results as a Markdown table, to the console and to a file that is updated with each row. */
 final class Table {
 
     private static final List<String> HEAD = List.of("measured", "Hito", "beside it", "ratio", "aim", "", "A/A");

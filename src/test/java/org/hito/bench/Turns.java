@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 
-/** Measures several things in turn, so that whatever else the machine does meets all of them alike. */
+/** Measures several things alternately, so that other load on the machine affects them equally. */
 final class Turns {
 
     /** Work that answers how much it took, or how much came of it. */

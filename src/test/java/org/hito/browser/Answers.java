@@ -4,7 +4,7 @@ import com.microsoft.playwright.options.FilePayload;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** Fills forms in as somebody would who only wants to get on. */
+/** Fills in forms with whatever answers are needed to continue. */
 final class Answers {
 
     static final FilePayload PDF = new FilePayload(

@@ -29,7 +29,10 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What auditors ask is answered in at most three clicks from their start page. Typing is none, pressing what sends it is one. */
+/**
+ * Checks that auditors' typical questions are answered within three clicks from their start page. Typing does not count, and
+ * submitting counts as one.
+ */
 @BrowserTest
 @TestInstance(Lifecycle.PER_CLASS)
 class AuditorsQuestionsInBrowserIT {

@@ -17,9 +17,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Deque's rules on the page as it stands, where it has something for them that they have not passed on a screen of that
- * width: most pages are made of what others are made of. Their {@link AxeBuilder} brings the script, but takes it to every page
- * twice, opens an empty page to sum up and carries all that passed across: three times the work for pages of one frame.
+ * Runs Deque's accessibility rules on the current page, if it has content that has not yet passed at this screen width; most
+ * pages share their components. {@link AxeBuilder} supplies the script but does not run it: it injects the script twice per
+ * page, opens a blank page to sum up and transfers all passed results, which triples the work for single-frame pages.
  */
 class Axe {
 

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * One real browser for all tests of pages. Where there is none the tests are skipped with a word; with {@code CI=true} that is
- * an error.
+ * Provides one real browser for all page tests. Without a browser the tests are skipped with a message; with {@code CI=true}
+ * they fail.
  */
 class Browsers implements BeforeAllCallback {
 

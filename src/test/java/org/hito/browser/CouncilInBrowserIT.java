@@ -17,7 +17,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** Members of the council vote and recuse themselves; the secretary calls the body again when nobody is left. */
+/** Council members vote and recuse themselves in a browser, and the secretary calls the body again when no voter is left. */
 @BrowserTest
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class CouncilInBrowserIT {

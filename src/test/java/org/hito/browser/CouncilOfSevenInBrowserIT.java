@@ -24,8 +24,9 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * A council of seven meets on three milestones, all of it on phones, by touch and by keys: one member is recused, one represented
- * and one late; one point is approved with two conditions, one returned, one left without a quorum; the paper says so, signed twice.
+ * A council of seven meets on three milestones, on phones, by touch and keyboard. One member is recused, one represented and
+ * one late. One item is approved with two conditions, one is returned and one lacks a quorum. The minutes record this and
+ * are signed twice.
  */
 @BrowserTest
 class CouncilOfSevenInBrowserIT {

@@ -9,7 +9,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** A working group on its pages: formed, working on its own project and on nothing else, changed and closed. */
+/** Tests a working group's pages: it is formed, works on its own project only, and is changed and closed. */
 @BrowserTest
 class GroupInBrowserIT {
 

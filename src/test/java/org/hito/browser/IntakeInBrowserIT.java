@@ -10,7 +10,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** The intake of a project: one step at a time, what was typed is kept, and errors lead to their step. */
+/** Tests the multi-step project proposal form: input is preserved, and errors link to their step. */
 @BrowserTest
 class IntakeInBrowserIT {
 

@@ -23,7 +23,10 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** A whole life, from registration to its orderly end, played on the pages alone: the director's forms and the council's votes. */
+/**
+ * Runs an initiative from registration to its regular closing through the pages alone, with the director's forms and the
+ * council's votes.
+ */
 @BrowserTest
 class LifeInBrowserIT {
 

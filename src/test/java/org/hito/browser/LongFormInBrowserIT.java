@@ -11,7 +11,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** The longest form of phase I: part by part, beginning with what is known, and back to the part where something is wrong. */
+/** Tests the longest form of phase I: part by part, prefilled with earlier answers, and returning to the part with an error. */
 @BrowserTest
 class LongFormInBrowserIT {
 

@@ -10,7 +10,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** A mail is read, its link followed, and the notices chosen. */
+/** Reads a mail, follows its link and chooses notification preferences in a browser. */
 @BrowserTest
 class NoticesInBrowserIT {
 

@@ -9,8 +9,8 @@ import org.hito.testing.As;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * The years of an initiative that operates, as its director, an adviser and the council go through them: by the links that the pages
- * offer, each on the screen that is at hand.
+ * Takes an operating initiative through its years as its director, an adviser and the council, using only the links on the
+ * pages.
  */
 final class OperatingYears {
 

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Bytes that go over the wire until a page is at rest, headers included. */
+/** Measures the bytes transferred until a page has finished loading, including headers. */
 public final class PageWeight {
 
     /** @param cold for a browser that comes for the first time, @param warm once more */

@@ -23,7 +23,7 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.http.MediaType;
 import org.springframework.test.web.servlet.MockMvc;
 
-/** Somebody makes a passkey, signs in with it, and loses the device, which Chromium plays. */
+/** A user creates a passkey, signs in with it and loses the device, which Chromium simulates. */
 @ExtendWith(Browsers.class)
 @HitoTest
 class PasskeyInBrowserIT {

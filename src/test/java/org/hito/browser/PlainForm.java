@@ -17,7 +17,7 @@ import org.springframework.util.LinkedMultiValueMap;
 import org.springframework.util.MultiValueMap;
 import org.springframework.web.util.HtmlUtils;
 
-/** A form as it stands on a page, filled in and sent as HTML says. */
+/** An HTML form, filled in and submitted by the rules of HTML. */
 final class PlainForm {
 
     private static final String BOUNDARY = "----plain";

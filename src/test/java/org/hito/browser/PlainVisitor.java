@@ -28,8 +28,8 @@ import org.attoparser.dom.Text;
 import org.springframework.web.util.HtmlUtils;
 
 /**
- * Somebody whose browser knows nothing but pages and forms, a few milliseconds each: for long ways, which a browser that draws
- * and runs scripts need not go as a whole.
+ * A minimal HTML client that handles only pages and forms, in a few milliseconds each. It is for long journeys that do not
+ * need a real browser throughout.
  */
 final class PlainVisitor {
 

@@ -10,7 +10,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** A project from the idea to the closing on the pages alone, sent back once and put off once, and its money. */
+/** Runs a project and its money from idea to closing through the pages alone. It is sent back once and put on hold once. */
 @BrowserTest
 class ProjectInBrowserIT {
 

@@ -18,7 +18,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** An auditor takes a proof away in three clicks, and its own page checks it from the disk. */
+/** An auditor downloads a proof in three clicks, and the proof's own page verifies it offline. */
 @BrowserTest
 class ProofInBrowserIT {
 

@@ -10,7 +10,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** What the other roles come for. */
+/** Tests the main use cases of the other roles in a browser. */
 @BrowserTest
 class RolesInBrowserIT {
 

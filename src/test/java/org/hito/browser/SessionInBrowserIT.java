@@ -10,7 +10,10 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** A session from a phone, by touch and by keys: convened, put in order, begun, voted on a device and by hand, counted, closed, and its minutes signed twice. */
+/**
+ * Holds a session from a phone, by touch and keyboard: convening, ordering the agenda, opening, voting by device and by show
+ * of hands, counting, closing, and signing the minutes twice.
+ */
 @BrowserTest
 class SessionInBrowserIT {
 

@@ -30,8 +30,8 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A session of ten points of every kind, held from the phones of its secretary, its chair and a member, while the others vote by the
- * interface. What is read back from its paper is what happened.
+ * Holds a session with ten agenda items of every kind from the phones of its secretary, its chair and a member, while the
+ * others vote through the REST API. The minutes must match what happened.
  */
 @BrowserTest
 class SessionOfTenInBrowserIT {

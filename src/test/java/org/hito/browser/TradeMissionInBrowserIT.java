@@ -27,7 +27,10 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** A trade mission with twenty firms, from the invitation to the deals of a year later, on the pages of all who have part in it. */
+/**
+ * Runs a trade mission with twenty firms, from the invitation to the deals a year later, through the pages of everyone
+ * involved.
+ */
 @BrowserTest
 class TradeMissionInBrowserIT {
 

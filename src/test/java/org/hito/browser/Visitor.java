@@ -20,7 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Somebody before a screen: signs in, opens pages, and notices what a browser complains about. */
+/** A user with a real browser, who signs in, opens pages and records the browser's errors. */
 class Visitor implements AutoCloseable {
 
     private static final int MOST_ATTEMPTS = 4;

@@ -45,7 +45,7 @@ import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilde
 import org.springframework.test.web.servlet.request.RequestPostProcessor;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** What {@code may} names is done when it is tried, and what it does not name is refused: every act, by everybody, in every state. */
+/** Checks that every command listed in {@code may} succeeds and every other is rejected, for every user and state. */
 @HitoTest
 class NamedActsTest {
 

@@ -16,8 +16,8 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;
 
 /**
- * The interface does not change unnoticed: its document is kept in {@code src/docs/openapi.json}. A change that is meant is
- * written by {@code mvn test -Dtest=OpenApiTest -Dopenapi.write=true}.
+ * Checks that the REST API matches {@code src/docs/openapi.json}. Record an intended change with {@code mvn test
+ * -Dtest=OpenApiTest -Dopenapi.write=true}.
  */
 @HitoTest
 class OpenApiTest {

@@ -17,8 +17,8 @@ import org.springframework.core.ResolvableType;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 
 /**
- * Shapes in the interface's document are known by the plain name of their class: of two that are called alike, one would
- * silently stand for both.
+ * Checks that no two OpenAPI schemas share a name. Schemas are named after their class, so one would silently replace the
+ * other.
  */
 @HitoTest
 class SchemaNamesTest {

@@ -20,7 +20,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** The order in which a story of two ways happens, in a database without a demonstration. */
+/** Tests the order in which the events of two parallel story lines are played, in a database without the demonstration. */
 @HitoTest
 class DemoCalendarTest {
 

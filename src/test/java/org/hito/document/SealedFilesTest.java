@@ -17,7 +17,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.test.web.servlet.MockMvc;
 
-/** A file with one byte changed is not handed out, and no dossier with it is called intact. */
+/** Checks that a file with one changed byte is not served, and that no dossier containing it is reported as intact. */
 @HitoTest
 class SealedFilesTest {
 

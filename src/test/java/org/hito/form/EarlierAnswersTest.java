@@ -6,7 +6,7 @@ import static org.hito.form.TestForms.json;
 
 import org.junit.jupiter.api.Test;
 
-/** What was asked in another unit before is asked under a new key; programs and people that know the old one are understood. */
+/** Checks that a question whose unit changed has a new key, and that answers under the old key are still accepted. */
 class EarlierAnswersTest {
     private static final String SALES = "{'type':'number','key':'yearlySales','label':'Ventas',"
             + "'properties':{'currency':'COP','formerly':'turnover','formerlyIn':'1000000'}}";

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
-/** Every refusal says how to mend it, in both languages. */
+/** Checks that every validation error says how to fix it, in both languages. */
 class ErrorMessagesTest {
     static final java.util.List<String> CODES = HostileDataTest.CODES;
 

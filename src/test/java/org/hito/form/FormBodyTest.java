@@ -17,7 +17,7 @@ import org.springframework.util.LinkedMultiValueMap;
 import org.springframework.util.MultiValueMap;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What a browser sends becomes the JSON that the interface takes. */
+/** Tests converting a browser's form submission to the JSON that the REST API takes. */
 class FormBodyTest {
     private final FormSchema schema = TestForms.showcase();
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The delivered forms keep what {@code api.md} promises to clients that read nothing but the schema. */
+/** Checks that the shipped forms meet what {@code api.md} promises to clients that read only the schema. */
 class FormContentTest {
     private static final JsonMapper JSON = new JsonMapper();
     private static final Path FORMS = Path.of("forms");

@@ -17,7 +17,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Every form that the product ships lies within the subset and is named after its file. */
+/** Checks that every shipped form uses only supported features and is named after its file. */
 class FormsOfTheProductTest {
     static List<Path> forms() throws IOException {
         try (Stream<Path> files = Files.walk(Path.of("forms"))) {

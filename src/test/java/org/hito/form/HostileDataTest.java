@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** No JSON whatsoever makes the check fail by itself, and nothing that the form does not ask for gets through. */
+/** Checks that no JSON input crashes form validation, and that no unknown field passes it. */
 class HostileDataTest {
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
     private static final int CASES = 20_000;

@@ -8,7 +8,7 @@ import static org.hito.form.TestForms.errors;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What Camunda Modeler writes by itself is taken as its own forms take it. */
+/** Checks that forms saved by Camunda Modeler behave as they do in Camunda's own forms. */
 class ModelerFormTest {
 
     private static final FormSchema FORM = TestForms.form(

@@ -7,7 +7,7 @@ import static org.hito.form.TestForms.form;
 
 import org.junit.jupiter.api.Test;
 
-/** Nobody sets what the form does not ask for. */
+/** Checks that unknown and read-only fields cannot be submitted. */
 class ReadOnlyAnswersTest {
     private final FormSchema schema = form(
             "{'type':'textfield','key':'reference','label':'R','readonly':true,'validate':{'required':true}}",

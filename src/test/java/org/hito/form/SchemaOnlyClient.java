@@ -7,8 +7,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Answers a form knowing nothing but the JSON that is handed out: first option, today, a plausible text within its lengths,
- * the example of a pattern, as many rows as {@code defaultRepetitions}.
+ * Answers a form using only the JSON from the REST API: the first option, today, a plausible text within its length limits,
+ * a pattern's example, and as many rows as {@code defaultRepetitions}.
  */
 final class SchemaOnlyClient {
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Whatever lies outside the subset is refused when the form is read, naming file, field and reason. */
+/** Checks that an unsupported feature is rejected when the form is parsed, with its file, field and reason. */
 class SchemaRefusalTest {
     private static final String YES = "'values':[{'label':'Sí','value':'YES'}]";
 

@@ -9,7 +9,7 @@ import org.springframework.context.support.ResourceBundleMessageSource;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Forms and data for tests, written as little JSON as the rule needs. */
+/** Builds forms and data for tests from minimal JSON. */
 final class TestForms {
     static final JsonMapper JSON = JsonMapper.shared();
     static final Locale SPANISH = Locale.forLanguageTag("es");

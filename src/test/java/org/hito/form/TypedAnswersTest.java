@@ -13,7 +13,7 @@ import org.springframework.util.LinkedMultiValueMap;
 import org.springframework.util.MultiValueMap;
 import tools.jackson.databind.node.ObjectNode;
 
-/** However people write it on a page, the same is stored as of the clean form; what cannot be read is refused and says how. */
+/** Checks that values typed in any usual notation are stored alike, and that unreadable ones are rejected with a hint. */
 class TypedAnswersTest {
     private static final FormSchema PESOS = TestForms.form(
             "{'type':'number','key':'amount','label':'Monto','decimalDigits':2,'properties':{'currency':'COP'}}");

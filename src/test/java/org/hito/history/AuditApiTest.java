@@ -18,7 +18,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.test.web.servlet.MockMvc;
 
-/** What an auditor does on the pages of the trail, by API; nobody else gets in. */
+/** Tests the auditor's audit log functions through the REST API, and that other users are rejected. */
 @HitoTest
 class AuditApiTest {
 

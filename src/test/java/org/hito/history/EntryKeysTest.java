@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Whatever the product enters under a key has a name on the page of the entry, also where no demonstration enters it. */
+/** Checks that every key in audit entries has a label on the entry's page, including keys that the demonstration never writes. */
 class EntryKeysTest {
 
     private static final Pattern ENTERED = Pattern.compile("\\.(?:with|changed)\\(\\s*(?:\"(\\w+)\"|([A-Z_]+)),");

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.i18n.LocaleContextHolder;
 
-/** What was entered is told in words, whichever way it is kept. */
+/** Checks that an audit entry's values are shown as readable text, however they are stored. */
 @HitoTest
 class EntryReadingTest {
 

@@ -32,7 +32,7 @@ import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 
-/** Who sees what of the history of an initiative, of its diagram and of its page. */
+/** Tests what each role sees of an initiative's history, diagram and page. */
 @HitoTest
 class HistoryByRoleTest {
 

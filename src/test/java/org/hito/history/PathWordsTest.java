@@ -14,7 +14,7 @@ import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 
-/** Auditors read what was asked for, not how its address is spelt. */
+/** Checks that auditors see a description of a request instead of its raw URL. */
 @HitoTest
 class PathWordsTest {
 

@@ -60,7 +60,7 @@ import org.springframework.test.web.servlet.MockMvc;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Every entry that the demonstration wrote, as people read it: what only the system reads stands in none. */
+/** Checks that no audit entry of the demonstration is shown with internal codes or ids. */
 @DemoTest
 class ToldDemonstrationIT {
 

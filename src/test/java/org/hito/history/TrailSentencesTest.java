@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whatever is written into the trail can be told, in both languages. */
+/** Checks that every audit event has a sentence in both languages. */
 class TrailSentencesTest {
 
     private static final Pattern EVENT = Pattern.compile("\"([a-z]+\\.[a-z]+(?:-[a-z]+)*)\"");

@@ -31,7 +31,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** What people are called is what the trail says of them, whatever became of them since. */
+/** Checks that people's names match the audit log, whatever happened to their accounts since. */
 @HitoTest
 class PersonRecordsTest {
 

@@ -11,7 +11,7 @@ import org.springframework.security.crypto.bcrypt.BCryptPasswordEncoder;
 import org.springframework.security.crypto.password.PasswordEncoder;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** People as a test needs them, made without an administrator. */
+/** Creates people for tests without an administrator. */
 @TestComponent
 public class TestPeople {
 

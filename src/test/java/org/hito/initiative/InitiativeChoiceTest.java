@@ -12,7 +12,7 @@ import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.context.request.ServletRequestAttributes;
 
-/** Words that fit a single initiative choose it; nobody has to pick one out of one. */
+/** Checks that a search that matches a single initiative selects it directly. */
 class InitiativeChoiceTest {
 
     private static final Option COFFEE = new Option(new UUID(0, 1), "Café");

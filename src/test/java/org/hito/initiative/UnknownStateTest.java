@@ -21,7 +21,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.test.web.servlet.MockMvc;
 
-/** Whoever writes a state into the database that there is none of closes no page: it tells auditors what was changed. */
+/** Checks that an unknown status written into the database breaks no page, and that auditors are shown the change. */
 @HitoTest
 class UnknownStateTest {
 

@@ -29,8 +29,8 @@ import org.springframework.web.servlet.mvc.method.RequestMappingInfo;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 
 /**
- * Every endpoint by every role, on its own, on a foreign and on an unknown object. Endpoints are asked of the running
- * application, so that a new one cannot be forgotten.
+ * Calls every endpoint as every role, on an own, a foreign and an unknown object. The endpoints are read from the running
+ * application, so a new one cannot be forgotten.
  */
 @DemoTest
 class AccessMatrixTest {

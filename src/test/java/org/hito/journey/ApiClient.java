@@ -21,7 +21,7 @@ import org.hito.testing.SendsTwice;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A client of the REST interface, by nothing but HTTP: one token for each person, JSON in and out. */
+/** A plain HTTP client for the REST API, with one token per person. */
 public class ApiClient {
 
     private static final String BOUNDARY = "----journey";

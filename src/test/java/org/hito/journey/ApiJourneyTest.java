@@ -17,7 +17,7 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
-/** A whole life played by a client that knows the contract, the people, and nothing else but the schemas it is given. */
+/** Runs an initiative's whole lifecycle with a client that knows only the API contract, the users and the form schemas. */
 @DemoTest
 class ApiJourneyTest {
 

@@ -23,7 +23,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.IntNode;
 
-/** What is asked as of a day is what was answered on that day. */
+/** Checks that a request with an as-of date returns what the same request returned on that date. */
 @DemoTest
 class AsItStoodTest {
 

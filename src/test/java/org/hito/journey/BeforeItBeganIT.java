@@ -31,7 +31,10 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.web.util.HtmlUtils;
 
-/** A day before something was there says so and leads to its first day; whoever may not see it today learns nothing. */
+/**
+ * Checks that an as-of date before a record existed says so and links to its first day, and that users without access today
+ * learn nothing.
+ */
 @DemoTest
 class BeforeItBeganIT {
 

@@ -34,7 +34,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Initiatives that lived before they came here go on where they stand, by the first options of every form. */
+/** Checks that imported initiatives continue from their current position, answering each form with its first options. */
 @DemoTest
 @ExtendWith(SendsTwice.class)
 class BroughtInTest {

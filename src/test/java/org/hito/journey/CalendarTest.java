@@ -15,7 +15,7 @@ import net.fortuna.ical4j.model.Calendar;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
-/** What has its day stands in the calendar on that day: on the page, as data, and on the phone of its owner. */
+/** Checks that dated items appear in the calendar on their date: on the page, in the API and in their owner's calendar feed. */
 class CalendarTest extends ProjectJourney {
 
     @Test

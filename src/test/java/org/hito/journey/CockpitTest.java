@@ -27,7 +27,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.web.util.HtmlUtils;
 import tools.jackson.databind.JsonNode;
 
-/** The initiatives of the demonstration side by side: what is late, what is expected when, and what waits for whom. */
+/** Tests the timeline of the demonstration's initiatives: what is late, what is expected when, and what waits for whom. */
 class CockpitTest extends ProjectJourney {
 
     @Autowired

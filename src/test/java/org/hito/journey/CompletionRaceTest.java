@@ -17,7 +17,7 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.JdbcTemplate;
 import tools.jackson.databind.JsonNode;
 
-/** Two people complete the same task at once: one wins, the other is told that the state has moved, and nothing is left of it. */
+/** Checks that if two users complete a task at once, one succeeds and the other gets a conflict error and changes nothing. */
 @DemoTest
 class CompletionRaceTest {
 

@@ -35,7 +35,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.web.util.HtmlUtils;
 
-/** A page of the past says so, keeps its day, and lets nobody act. */
+/** Checks that an as-of page is marked as such, keeps its date and allows no commands. */
 @HitoTest
 class DayOfThePastTest {
 

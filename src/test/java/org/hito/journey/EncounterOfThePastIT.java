@@ -13,7 +13,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.test.web.servlet.MockMvc;
 
-/** The forms of an encounter have addresses like lists, and nobody is led to them on an earlier day. */
+/** Checks that as-of pages do not link to a firm event's forms, whose URLs look like those of lists. */
 @DemoTest
 class EncounterOfThePastIT {
 

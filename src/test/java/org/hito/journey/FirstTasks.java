@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import org.hito.journey.ReadyTasks.Ready;
 
-/** Completions to be measured, each ready to be sent. */
+/** Prepares task completion requests for benchmarks. */
 final class FirstTasks {
 
     private final ApiClient client;

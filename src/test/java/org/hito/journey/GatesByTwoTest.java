@@ -25,7 +25,7 @@ import org.springframework.core.env.MapPropertySource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import tools.jackson.databind.JsonNode;
 
-/** Where a community asks for it, whoever proposed or formulated a project does not decide at its gates. */
+/** Checks that under separation of duties, a person who proposed or formulated a project does not decide at its gates. */
 class GatesByTwoTest extends ProjectJourney {
 
     private static final String SETTINGS = "gates by two";

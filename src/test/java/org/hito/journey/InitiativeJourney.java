@@ -6,7 +6,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
-/** Played in a new initiative of the demonstration, by people who know the contract and the schemas they are given. */
+/** The base of tests that run in a new initiative of the demonstration, using only the API contract and the form schemas. */
 @DemoTest
 abstract class InitiativeJourney {
 

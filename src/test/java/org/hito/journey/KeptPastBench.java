@@ -13,9 +13,8 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /**
- * What a completion costs since everything that a row said before is kept: the same work by the REST interface with the triggers that keep
- * it and without them, in turns, and without them against itself. What counts is the processor time of application and database: on a busy
- * machine it stays what it is.
+ * Measures the cost of row history for completing a task. It alternates the same REST calls with and without the history
+ * triggers, with a control run. It counts the CPU time of the application and database, which is stable on a busy machine.
  */
 @DemoTest
 class KeptPastBench {

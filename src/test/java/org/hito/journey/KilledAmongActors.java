@@ -17,8 +17,8 @@ import org.hito.testing.Depth;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A file of actors comes into the register and services are delivered: the file is in as a whole or not at all, every delivery
- * that was answered is in force and none is there twice.
+ * A crash scenario with an import of organisations and service deliveries. The import must be all or nothing, and each
+ * acknowledged delivery must be stored exactly once.
  */
 class KilledAmongActors {
 

@@ -17,8 +17,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Gates decide while money is spent: what was answered is in force once, money and gates agree, and each project has its next
- * step.
+ * A crash scenario with gate decisions and expenses. Each acknowledged request must be applied once, money and gates must
+ * agree, and each project must have its next step.
  */
 class KilledAmongGates {
 

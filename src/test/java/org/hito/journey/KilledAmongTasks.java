@@ -11,7 +11,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.hito.testing.Depth;
 import tools.jackson.databind.JsonNode;
 
-/** Initiatives and their projects go from task to task: every one that was answered is done, and one step is open after it. */
+/**
+ * A crash scenario with the tasks of initiatives and projects. Each acknowledged task must be done, with one step open after
+ * it.
+ */
 class KilledAmongTasks {
 
     private static final int INITIATIVES = Depth.of(2, 4);

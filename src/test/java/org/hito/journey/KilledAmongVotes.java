@@ -13,8 +13,8 @@ import org.hito.testing.Depth;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A council votes in a session, which is then closed: every ballot that was answered counts, none counts twice, and the session
- * goes on to its end and to minutes with the next number.
+ * A crash scenario with a council voting in a session. Each acknowledged ballot must count exactly once, and the session
+ * must continue to its end and to minutes with the next number.
  */
 class KilledAmongVotes {
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import tools.jackson.databind.JsonNode;
 
-/** A condition of the council on a project lapses: money and gates stop by it, and move again by it. */
+/** Checks that a lapsed condition freezes a project's money and gates, and that settling it releases them. */
 class LapsedConditionTest extends ProjectJourney {
 
     @Autowired

@@ -18,7 +18,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What members of an operating initiative sign, and what is said for them to governments. */
+/** Tests the members' agreement of an operating initiative, and its representation of members before governments. */
 @DemoTest
 class MembersTest {
 

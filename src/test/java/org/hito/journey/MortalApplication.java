@@ -19,7 +19,7 @@ import org.hito.testing.KeptDemonstration;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.FileSystemUtils;
 
-/** An application in a process of its own, with the demonstration and its own database on disk. */
+/** Runs the application in a separate process that can be killed, with the demonstration and its own database on disk. */
 class MortalApplication implements AutoCloseable {
 
     /** Below the ports that a system gives out unasked, so that nobody takes it while the application is down. */

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import tools.jackson.databind.JsonNode;
 
-/** What is open without a task for anybody is given to whoever can move it and, if it is left there, to the next one up. */
+/** Checks that open work without a task is given to a person who can advance it, and is escalated if it is left there. */
 class NothingWaitsForNobodyTest extends ProjectJourney {
 
     @Autowired

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Plays the people of the demonstration, knowing the contract and nothing else but the schemas it is given. */
+/** Acts as the demonstration's users, knowing only the API contract and the form schemas. */
 record Player(ApiClient client, Clock clock) {
 
     Player(ApiClient client) {

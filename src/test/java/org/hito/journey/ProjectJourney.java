@@ -21,7 +21,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.IntNode;
 
-/** The steps of a project that tests take: proposed, led through its gates, before its council, and spending. */
+/** Test helpers for a project: proposing it, passing its gates, submitting it to the council and recording expenses. */
 abstract class ProjectJourney extends InitiativeJourney {
 
     static final Map<String, JsonNode> MACRO =

@@ -29,7 +29,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Projects played by a client that knows the contract, the people, and nothing else but the schemas it is given. */
+/** Runs projects with a client that knows only the API contract, the users and the form schemas. */
 class ProjectJourneyTest extends InitiativeJourney {
 
     private static final List<String> ADVISERS =

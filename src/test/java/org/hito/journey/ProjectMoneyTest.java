@@ -22,7 +22,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The money of a project, whichever way it comes in and leaves: by gates, and by what is contributed to it. */
+/** Tests a project's money, whether it is released by gates or comes from contributions. */
 @ExtendWith(SendsTwice.class)
 class ProjectMoneyTest extends ProjectJourney {
 

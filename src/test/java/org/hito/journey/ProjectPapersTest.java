@@ -8,7 +8,10 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The documents of a project: its team, its group and the auditor read all, a council what was put before it, nobody else any. */
+/**
+ * Checks access to a project's documents: its team, its group and auditors read all, a council reads what was submitted to
+ * it, and other users read none.
+ */
 class ProjectPapersTest extends InitiativeJourney {
 
     private static final int MOST_STEPS = 20;

@@ -34,8 +34,8 @@ import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What people ask about a cluster initiative once it operates, answered for one that has closed a year. An adviser opens the page;
- * what stands there was recorded by those who work on it.
+ * Checks that the page with the method's questions about an operating initiative shows an adviser the answers that the team
+ * recorded, after one closed year.
  */
 @HitoTest
 @TestInstance(Lifecycle.PER_CLASS)

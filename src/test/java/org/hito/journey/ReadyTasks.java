@@ -7,7 +7,7 @@ import java.util.Map;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Tasks of new initiatives with what their form is answered by, so that nothing remains but to complete them. */
+/** Prepares tasks of new initiatives with their answers, so that only completing them remains. */
 public final class ReadyTasks {
 
     private static final String WHO = "director";

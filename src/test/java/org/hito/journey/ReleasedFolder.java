@@ -18,8 +18,8 @@ import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.util.FileSystemUtils;
 
 /**
- * What a released version has written, ready for the current one: its database in the server of the tests, and a copy of the
- * files that lay beside it.
+ * Restores the data written by a released version for the current one: its database in the test server, and a copy of its
+ * files.
  */
 record ReleasedFolder(Database database, Path data) {
 

@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** The people of a released demonstration, who go on with what was open. */
+/** Continues the open work of a released version's demonstration, as its users. */
 record ReleasedWork(ApiClient client, Player player) {
 
     private static final int MOST_TASKS = 300;

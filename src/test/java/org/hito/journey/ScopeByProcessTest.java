@@ -11,7 +11,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Proposals that go through the screening: those within the scope of the direction get no flag, the others exactly theirs (Q30). */
+/**
+ * Checks that screening raises no scope flag for proposals within the remit, and exactly the right flags for the others
+ * (Q30).
+ */
 class ScopeByProcessTest extends InitiativeJourney {
 
     @ParameterizedTest

@@ -7,7 +7,7 @@ import org.hito.platform.MovableClock;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.core.env.Environment;
 
-/** What is done at the start happens on the day of what is opened as well. */
+/** Sets the clock before startup, so that startup work also runs on the date of the data being opened. */
 class StandingClock implements BeanPostProcessor {
 
     private final Environment settings;

@@ -12,7 +12,10 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import tools.jackson.databind.JsonNode;
 
-/** The same step waits in many projects: each says which it is, and nobody is led from one to another. */
+/**
+ * Checks that when the same step is open in many projects, each task names its project, and completing one does not lead to
+ * another project.
+ */
 class TasksOfManyThingsTest extends ProjectJourney {
 
     @Autowired

@@ -11,7 +11,10 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** A text beyond any form is refused in words that reach who sent it, and the trail knows who that was. */
+/**
+ * Checks that an oversized request is rejected with a message that reaches the sender, and that the audit log records who
+ * sent it.
+ */
 @DemoTest
 class TooLargeTest {
 

@@ -10,8 +10,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
 
 /**
- * Everybody who works while the application is killed. Who has come far enough waits for the others, so that it comes amid all
- * of them; it may cut what they ask, and nothing else goes wrong.
+ * Runs the workers of a crash test until the application is killed. Each waits for the others, so that the kill hits all of
+ * them at work. Their requests may be cut off, but nothing else may fail.
  */
 class UntilKilled {
 

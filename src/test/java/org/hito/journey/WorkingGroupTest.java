@@ -17,7 +17,7 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A working group: who joins and leaves it, what its members see and do, and what is left of it when it is closed. */
+/** Tests a working group: joining and leaving, what its members see and do, and what remains after it is closed. */
 @DemoTest
 @ExtendWith(SendsTwice.class)
 class WorkingGroupTest {

@@ -16,7 +16,7 @@ import net.fortuna.ical4j.model.Property;
 import net.fortuna.ical4j.model.component.VEvent;
 import org.junit.jupiter.api.Test;
 
-/** Sessions as calendars take them. */
+/** Tests exporting sessions as calendar files. */
 class CalendarFileTest {
 
     private static final CalendarEntry SESSION = new CalendarEntry(

@@ -18,7 +18,10 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** Whoever had something and whoever has it now are told by mail: of an initiative both, also the one of them who did it. */
+/**
+ * Checks that the previous and the new holder are notified by mail. For an initiative both are, even the one who made the
+ * change.
+ */
 @MailTest
 class DirectionToldTest {
 

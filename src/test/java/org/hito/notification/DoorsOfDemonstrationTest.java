@@ -13,7 +13,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
-/** In the demonstration mails stay, unless somebody names a server. */
+/** Checks that the demonstration sends no mail unless a mail server is configured. */
 class DoorsOfDemonstrationTest {
 
     private final ApplicationContextRunner application = new ApplicationContextRunner()

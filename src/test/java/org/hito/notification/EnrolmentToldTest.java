@@ -23,7 +23,10 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 
-/** Whoever proposed a firm hears what was decided and why, in the inbox and by mail, once; the director hears of the proposal. */
+/**
+ * Checks that a firm's proposer is notified once of the decision and its reason, in the task list and by mail, and that the
+ * director is notified of the proposal.
+ */
 @MailTest
 class EnrolmentToldTest {
 

@@ -31,7 +31,7 @@ import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Firms are asked by mail where somebody agreed to it, answer without signing in, and are called where nobody did. */
+/** Checks that firms are asked by mail if a contact has consented, can answer without signing in, and are phoned otherwise. */
 @MailTest
 class FirmsAskedTest {
 

@@ -26,7 +26,7 @@ import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** An invitation to an encounter, by mail or by a call, and what becomes of it when somebody agrees to mail or no longer does. */
+/** Tests invitations to a firm event by mail or phone, and what happens when consent to mail is given or withdrawn. */
 @MailTest
 class InvitedFirmsTest {
 

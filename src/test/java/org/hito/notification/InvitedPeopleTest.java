@@ -22,7 +22,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.MockMvc;
 
-/** Letters that let somebody in: an invitation, and a link for a forgotten password. */
+/** Tests the mails that give access: an invitation, and a password reset link. */
 @MailTest
 @ExtendWith(SendsTwice.class)
 class InvitedPeopleTest {

@@ -22,7 +22,7 @@ import org.hito.workflow.engine.Processes;
 import org.springframework.boot.test.context.TestComponent;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** A council with addresses before an item. */
+/** A test fixture: a council whose members have mail addresses, with an open matter. */
 @TestComponent
 public class NotificationScene {
 

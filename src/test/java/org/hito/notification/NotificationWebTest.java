@@ -23,7 +23,7 @@ import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.RequestBuilder;
 
-/** Choices and the queue, as people and programs meet them. */
+/** Tests notification preferences and the mail queue through the pages and the REST API. */
 @MailTest
 class NotificationWebTest {
 

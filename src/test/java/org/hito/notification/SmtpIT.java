@@ -75,7 +75,7 @@ import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.RequestPostProcessor;
 
-/** Mails in a real SMTP server: each arrives once, whatever happens on the way. */
+/** Checks with a real SMTP server that each mail arrives exactly once, despite failures on the way. */
 @HitoTest(
         properties = {
             "hito.mail.from=avisos@hito.example",

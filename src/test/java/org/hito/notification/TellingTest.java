@@ -38,7 +38,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** Who is told of what, when, in which words, and how often: once. */
+/** Tests who is notified of what, when and with which text, and that each notification is sent once. */
 @MailTest
 class TellingTest {
 

@@ -8,7 +8,7 @@ import org.hito.identity.Addressee;
 import org.hito.notification.smtp.SendFailed;
 import org.springframework.boot.test.context.TestComponent;
 
-/** A door that notes what goes through it, and can be shut. */
+/** A mail transport for tests that records what is sent and can be made to fail. */
 @TestComponent
 class TestDoor implements MailDoor {
 

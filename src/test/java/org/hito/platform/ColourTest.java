@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Whatever colour a community chooses, its pages can be read (WCAG 2, AA). */
+/** Checks that pages stay readable (WCAG 2 AA) with any colour that a community chooses. */
 class ColourTest {
 
     private static final double AA = 4.5;

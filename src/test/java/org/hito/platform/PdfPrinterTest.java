@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.thymeleaf.spring6.SpringTemplateEngine;
 import org.thymeleaf.templateresolver.StringTemplateResolver;
 
-/** What a printed sheet owes its readers: their letters, its order, and the same bytes tomorrow. */
+/** Checks that a printed PDF has the right characters and reading order, and is reproducible byte for byte. */
 class PdfPrinterTest {
 
     private static final String SHEET =

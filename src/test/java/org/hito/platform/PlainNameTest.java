@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A firm is the same whatever stands behind its name in law; what is no legal form belongs to the name. */
+/** Checks that firm names match with or without a legal-form suffix, and that other words stay part of the name. */
 class PlainNameTest {
 
     @ParameterizedTest

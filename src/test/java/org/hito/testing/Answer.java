@@ -10,7 +10,7 @@ import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.RequestBuilder;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 
-/** What the application answers, and that the status is the expected one; the body is shown if it is not. */
+/** A response of the application whose status is asserted. The body is shown if the status is unexpected. */
 public final class Answer {
 
     private Answer() {}

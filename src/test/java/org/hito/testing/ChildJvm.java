@@ -12,7 +12,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** A JVM of its own with the class path of this one, to be killed: {@code kill()} is SIGKILL, {@code stop()} is SIGTERM. */
+/** A child JVM with the same class path, for crash tests: {@code kill()} sends SIGKILL and {@code stop()} sends SIGTERM. */
 public final class ChildJvm implements AutoCloseable {
 
     /** For processes that live about a minute: the fast compiler only, no bytecode verification and no early full GC. */

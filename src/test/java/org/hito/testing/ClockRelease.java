@@ -4,7 +4,7 @@ import org.hito.platform.MovableClock;
 import org.springframework.test.context.TestContext;
 import org.springframework.test.context.TestExecutionListener;
 
-/** Lets time go on after a test that has moved it. */
+/** Resets the clock after a test that has moved it. */
 class ClockRelease implements TestExecutionListener {
 
     @Override

@@ -28,7 +28,7 @@ import org.springframework.boot.test.context.TestComponent;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** People of its own for each test, the bodies they sit in, and what is done in their names. */
+/** A test fixture that creates each test's own people and bodies, and acts in their names. */
 @TestComponent
 public class Community {
 

@@ -13,7 +13,7 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.PropertySource;
 
-/** Gives each context a database and a data folder of its own; first of all, or an embedded server would start in ./data. */
+/** Gives each Spring context its own database and data folder. It must run first, or an embedded server would start in ./data. */
 @Order(Ordered.HIGHEST_PRECEDENCE)
 class FreshDatabase implements ApplicationContextInitializer<ConfigurableApplicationContext> {
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.springframework.beans.factory.annotation.Autowired;
 
-/** Tests of what is done by right: it leaves nothing in the tables that the histories do not tell. */
+/** Asserts that a test's legitimate commands leave nothing in the tables that the audit log does not record. */
 public abstract class HonestActs {
 
     private final Set<String> kinds;

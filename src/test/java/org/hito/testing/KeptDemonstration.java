@@ -13,9 +13,8 @@ import org.hito.platform.database.TestServer;
 import org.springframework.util.FileSystemUtils;
 
 /**
- * Rows and files of the demonstration in {@code target/test-demonstration}, for whoever can begin with it instead of playing it.
- * What was made of other classes or on another day is as good as none; where {@code CI} is set, so is what another build has
- * left.
+ * Caches the demonstration's rows and files in {@code target/test-demonstration}, so that tests need not rebuild it. The
+ * cache is invalid if it was made from other classes or on another day, or, when {@code CI} is set, by another build.
  */
 public final class KeptDemonstration {
 

@@ -14,7 +14,7 @@ import java.util.List;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyManager;
 
-/** The rows of a database as files, one a table, for databases of the same migrations on whatever server. */
+/** Saves a database's rows as one file per table, and loads them into any database with the same migrations. */
 final class KeptRows {
 
     /** What rows said before as well, by names that are files too. */

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.hito.HitoApplication;
 
-/** What something was made of, as one word: another word for another program, library or day. */
+/** A fingerprint of the inputs of a cached result. It changes with the code, the libraries or the date. */
 final class MadeOf {
 
     private final MessageDigest digest;

@@ -13,7 +13,7 @@ import org.verapdf.pdfa.flavours.PDFAFlavour;
 import org.verapdf.pdfa.results.TestAssertion;
 import org.verapdf.pdfa.results.ValidationResult;
 
-/** Holds a paper against PDF/UA-1, every rule of it that a machine can decide. */
+/** Validates a PDF against every machine-checkable rule of PDF/UA-1. */
 public final class PdfUa {
 
     static {

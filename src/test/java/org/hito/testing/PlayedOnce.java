@@ -17,8 +17,8 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Profiles;
 
 /**
- * Plays the demonstration once for all contexts and processes, for it takes longer than all the rest of a start: the first one
- * leaves it behind, the others begin with it. Whoever comes while it is played waits.
+ * Builds the demonstration once for all contexts and JVMs, because it takes longer than the rest of a start. The first
+ * caches it, and the others wait for it and load the cache.
  */
 @Order(Ordered.LOWEST_PRECEDENCE)
 class PlayedOnce implements ApplicationContextInitializer<ConfigurableApplicationContext> {

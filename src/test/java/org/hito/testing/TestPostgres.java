@@ -18,9 +18,9 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /**
- * One embedded PostgreSQL per JVM, below {@code target/test-postgres}, with fsync off. {@link #fresh()} answers a new
- * database with all migrations in it, copied from a template in some 50 ms. A test with a Spring context gets one by {@link
- * HitoTest}; a test without calls this and closes nothing.
+ * One embedded PostgreSQL per JVM, under {@code target/test-postgres}, with fsync off. {@link #fresh()} returns a new, fully
+ * migrated database, copied from a template in about 50 ms. A test with a Spring context gets one through {@link HitoTest};
+ * other tests call this class and need not close anything.
  */
 public final class TestPostgres {
 

@@ -20,7 +20,7 @@ import org.hito.testing.ValidatesResponses;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What an operator types, on a data folder of their own. */
+/** Tests the operator's command-line commands on a separate data folder. */
 @ValidatesResponses
 class CommandsIT {
 

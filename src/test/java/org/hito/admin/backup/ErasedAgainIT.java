@@ -37,7 +37,7 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.util.FileSystemUtils;
 
-/** Whoever had their data erased does not come back with a backup from before. */
+/** Checks that restoring an earlier backup does not bring back erased personal data. */
 @HitoTest
 class ErasedAgainIT {
 

@@ -32,7 +32,7 @@ import org.springframework.mock.web.MockMultipartFile;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.ResultActions;
 
-/** A list as an office saves it: titles on top, columns of its own, and a few lines to mend. */
+/** Tests importing a realistic invitation list, with titles on top, extra columns and a few invalid rows. */
 @HitoTest
 class InvitationListTest {
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
-/** What somebody who watches Hito reads, from a port of its own. */
+/** Tests the monitoring metrics on their separate port. */
 @HitoTest
 class MetricsPortIT {
 

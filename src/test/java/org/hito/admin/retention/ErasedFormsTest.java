@@ -24,7 +24,7 @@ import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 import org.springframework.test.web.servlet.request.RequestPostProcessor;
 
-/** People are called by shorter forms of their name: those go as well, unless they could mean somebody else. */
+/** Checks that erasure also removes short forms of a person's name, unless they could mean another person. */
 @HitoTest
 class ErasedFormsTest {
 

@@ -44,7 +44,7 @@ import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 import org.springframework.web.util.UriUtils;
 
-/** Somebody asks to have their data erased: they go from everywhere, and what is proved stays proved. */
+/** Checks that a person's data are erased everywhere on request, and that proofs remain valid. */
 @HitoTest
 class ErasureIT {
 

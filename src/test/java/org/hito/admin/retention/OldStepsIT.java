@@ -31,7 +31,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Years after everything has ended the engine has forgotten it, and whoever reads of it reads the same. */
+/** Checks that process history reads the same after it has been archived from the engine's tables, years later. */
 @DemoTest
 class OldStepsIT {
 

@@ -20,7 +20,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What an administrator takes away can be read without Hito, and holds no secret. */
+/** Checks that the administrator's full data export is readable without Hito and contains no secrets. */
 @DemoTest
 class TakeEverythingTest {
 

@@ -32,7 +32,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.MockMvc;
 
-/** Each clue finds what it says, with the entries on which it rests, and leaves alone what only looks like it. */
+/** Checks that each red flag finds its cases with the supporting audit entries, and ignores similar but harmless ones. */
 @HitoTest
 class CluesTest {
 

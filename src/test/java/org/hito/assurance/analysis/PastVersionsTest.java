@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;
 
-/** What was in force stays readable, and a later version says in what it differs. */
+/** Checks that earlier versions of models and forms stay readable, and that a later version lists its differences. */
 @HitoTest
 class PastVersionsTest {
 

@@ -18,7 +18,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.test.web.servlet.MockMvc;
 
-/** The times of steps are those that passed, and only whoever sees the work reads them. */
+/** Checks that step durations are correct, and that only users who may see the work can read them. */
 @HitoTest
 class TimesOfStepsTest {
 

@@ -7,7 +7,7 @@ import org.hito.assurance.analysis.Change.Kind;
 import org.hito.workflow.engine.Models.Part;
 import org.junit.jupiter.api.Test;
 
-/** A step that was drawn or left out moves no other one; one that changed its place does. */
+/** Checks that adding or removing a step is not reported as moving other steps, but reordering is. */
 class VersionChangesTest {
 
     private static final Part START = part("start");

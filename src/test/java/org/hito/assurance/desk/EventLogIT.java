@@ -21,7 +21,10 @@ import org.springframework.test.web.servlet.MockMvc;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The event log keeps the rules of OCEL 2.0, and the life of an initiative can be read from the file alone. */
+/**
+ * Checks that the exported event log conforms to OCEL 2.0, and that an initiative's lifecycle can be read from the file
+ * alone.
+ */
 @HitoTest
 class EventLogIT {
 

@@ -20,7 +20,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.MockMvc;
 
-/** Who was refused something: whoever could not sign in as well, and no auditor who mistyped an address. */
+/** Tests the list of rejected requests: it includes failed sign-ins, but not an auditor's mistyped URL. */
 @HitoTest
 class RefusalsTest {
 

@@ -15,7 +15,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** A page tells of a changed file that it lists, and of no other. */
+/** Checks that a page warns about a tampered file that it lists, and about no other. */
 @HitoTest
 class ShownFilesTest {
 

@@ -30,7 +30,7 @@ import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.web.util.HtmlUtils;
 import org.springframework.web.util.UriUtils;
 
-/** An auditor finds entries by what people would say of them, takes them along, and draws decisions that others draw again. */
+/** Tests searching the audit log by displayed text, exporting the results, and drawing reproducible samples of decisions. */
 @HitoTest
 class TrailSearchTest {
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** However a number is typed and however it was written, it is found, and no other one that has its digits. */
+/** Checks that a search finds a number in any notation, and no other number with the same digits. */
 class TypedAmountTest {
 
     @ParameterizedTest

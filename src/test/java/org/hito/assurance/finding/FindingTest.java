@@ -22,7 +22,7 @@ import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 
-/** What an auditor finds goes to whoever answers, and back, until it is closed; nobody else knows of it. */
+/** Tests a finding from the auditor to its owner and back until it is closed, and that no other user sees it. */
 @HitoTest
 @ExtendWith(SendsTwice.class)
 class FindingTest {

@@ -26,7 +26,7 @@ import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.web.util.HtmlUtils;
 
-/** A decision is checked by somebody who has the zip and a Java, and nothing else. */
+/** Checks that a decision's proof can be verified with only the zip file and a JVM. */
 @HitoTest
 class DecisionProofTest {
 

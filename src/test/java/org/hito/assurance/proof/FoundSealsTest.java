@@ -17,7 +17,7 @@ import org.hito.platform.Actor;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Each paper that a body was given is found, whatever others are called or say. */
+/** Checks that each document submitted to a body is found, even if others have the same title or content. */
 class FoundSealsTest {
 
     private static final AuditStream STREAM = AuditStream.initiative(UUID.randomUUID());

@@ -14,7 +14,7 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.stereotype.Component;
 import org.springframework.util.ReflectionUtils;
 
-/** What an object keeps in memory. It is counted, for the size of the heap also moves with what other threads do. */
+/** Measures the memory that an object retains by walking its references, because the heap size also depends on other threads. */
 final class Held {
 
     private Held() {}

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 
-/** Most checkpoints list only what moved since the one before. A proof brings those that it needs, and fits what somebody kept. */
+/** Checks that a proof includes the incremental checkpoints that it needs, and matches a checkpoint saved elsewhere. */
 @HitoTest
 class ProofAmongCheckpointsTest {
 

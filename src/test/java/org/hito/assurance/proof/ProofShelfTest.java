@@ -17,7 +17,7 @@ import org.hito.identity.erasure.StandingErasures;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Nobody takes away what was erased after a proof was prepared. */
+/** Checks that a prepared proof cannot be downloaded after some of its data were erased. */
 class ProofShelfTest {
 
     private final StandingErasures erasures = mock(StandingErasures.class);

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;
 
-/** Two auditors who know the seed hold the same file in their hands. */
+/** Checks that two auditors with the same seed get an identical sample file. */
 @DemoTest
 class SampleFileIT {
 

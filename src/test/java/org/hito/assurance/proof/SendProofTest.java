@@ -13,7 +13,7 @@ import org.hito.audit.ReadingTrail;
 import org.junit.jupiter.api.Test;
 import org.springframework.mock.web.MockHttpServletResponse;
 
-/** A proof comes whole or not at all. */
+/** Checks that a proof is sent completely or not at all. */
 class SendProofTest {
 
     private final SendProof send = new SendProof(mock(ReadingTrail.class));

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
-/** A proof as somebody has it who got the zip and nothing else, checked by a Java of its own. */
+/** An unpacked proof as its recipient has it, verified in a separate JVM. */
 public record UnpackedProof(Path folder) {
 
     /** Class folders by source text. */

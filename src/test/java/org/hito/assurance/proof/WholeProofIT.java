@@ -31,7 +31,7 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.web.util.HtmlUtils;
 
-/** All that the demonstration wrote fits when it is checked elsewhere, whole and by initiative. */
+/** Checks that proofs of all demonstration data verify offline, both for the community and by initiative. */
 @DemoTest
 class WholeProofIT {
 

@@ -14,7 +14,7 @@ import java.util.Base64;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whoever verifies a proof does so with what Java brings along: both must mean the same by a signature. */
+/** Checks that Hito's signatures are interchangeable with those of the JDK, which verifies proofs. */
 class CheckpointKeyTest {
 
     private static final String STATEMENT = "Región de Bogotá, 3 entradas";

@@ -13,7 +13,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Each way of finding gives the newest, however many entries have a word and however long ago. */
+/** Checks that every kind of search returns the newest entries, however many or old the matches are. */
 @HitoTest
 @Transactional
 class WordFinderTest {

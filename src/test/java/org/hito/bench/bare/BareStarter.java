@@ -8,7 +8,7 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Configuration;
 
-/** What Hito's start is measured against: the engine's starter on an embedded server, with its schema and nothing else. */
+/** The reference for Hito's startup time: the engine's starter on an embedded server, with only its schema. */
 @Configuration(proxyBeanMethods = false)
 @EnableAutoConfiguration
 public class BareStarter {

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What hangs on something: each row that names it in any column, and each that names a row found so.
- * What people, bodies and settings are is nobody's, and stays as it is.
+ * Finds the rows that depend on a record: those that refer to it in any column, recursively. People, bodies and settings are
+ * shared and left out.
  */
 final class Belongings {
 

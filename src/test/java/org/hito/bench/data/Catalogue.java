@@ -10,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Reads which tables there are, so that those of tomorrow are copied like those of today. */
+/** Reads the database's list of tables, so that future tables are copied too. */
 final class Catalogue {
 
     private static final String COLUMNS =

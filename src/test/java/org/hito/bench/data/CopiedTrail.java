@@ -17,9 +17,9 @@ import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyManager;
 
 /**
- * The trail of the copies, chained anew as the product chains it. What has a stream of its own gets another one; what others tell
- * of it, in the streams of bodies and of the system, is said again at their ends; what only says its name, as a seat of a firm
- * does, is not, for that stays one.
+ * Builds and re-chains the audit log for the copied records. A record with its own stream gets a new one. Entries about it
+ * in the streams of bodies and of the system are appended again, except those that only mention its name, such as a firm's
+ * seat, which is not copied.
  */
 final class CopiedTrail {
 

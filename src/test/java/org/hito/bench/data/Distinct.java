@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Makes others of values that may stand only once in a table and hold no id: references, numbers of minutes, tax numbers. */
+/** Generates new values for unique columns that hold no id: references, numbers of minutes and tax ids. */
 final class Distinct {
 
     private static final Pattern NUMBERED = Pattern.compile("(.*?)(\\d{3,18})");

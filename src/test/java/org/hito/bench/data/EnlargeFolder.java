@@ -9,8 +9,8 @@ import java.sql.SQLException;
 import org.hito.platform.database.TestServer;
 
 /**
- * Makes the demonstration in a data folder as many times as large, so that people can look at it: {@code EnlargeFolder FOLDER
- * TIMES}, while no Hito runs on it. Of a database elsewhere the JDBC address comes third, with a superuser's name and password in it.
+ * Multiplies the demonstration data in a data folder, for manual inspection: {@code EnlargeFolder FOLDER TIMES}, while no
+ * Hito runs on it. For an external database, the third argument is its JDBC URL with a superuser's name and password.
  */
 public final class EnlargeFolder {
 

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** Pages behind which more lies as a community grows, each for those who open it. */
+/** Lists the pages whose data grow with a community, each with the users who open it. */
 public final class GrowingPages {
 
     /** @param name the same in every database, which its path is not */

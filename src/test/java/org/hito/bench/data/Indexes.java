@@ -7,7 +7,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Indexes that prove nothing are quicker to make anew than to keep up while much comes in. */
+/** Drops and recreates the indexes that enforce no constraint, which is faster than maintaining them during a bulk load. */
 final class Indexes {
 
     private static final String PLAIN =

@@ -22,9 +22,9 @@ import org.postgresql.copy.CopyManager;
 import org.postgresql.copy.PGCopyInputStream;
 
 /**
- * Makes a database with the demonstration as many times as large: initiatives, projects and organisations with all that hangs on
- * them, in the engine's tables and the trail too. Each copy has ids, names and references of its own; people, bodies, models and
- * settings stay as they are.
+ * Multiplies the demonstration data in a database: initiatives, projects and organisations with all dependent rows,
+ * including the engine's tables and the audit log. Each copy has its own ids, names and references. People, bodies, models
+ * and settings are not copied.
  */
 public final class LargeData {
 

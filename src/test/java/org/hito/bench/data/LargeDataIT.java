@@ -17,7 +17,7 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** A demonstration that has grown is as whole as the one that was played. */
+/** Checks that the multiplied demonstration data are as consistent as the original. */
 @DemoTest
 class LargeDataIT {
 

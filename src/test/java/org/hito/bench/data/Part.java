@@ -4,7 +4,7 @@ import java.util.HexFormat;
 import java.util.UUID;
 import org.hito.platform.Sha256;
 
-/** A piece of text that may be another one in each copy; copies count from 1. */
+/** A piece of text that may differ in each copy. Copies are numbered from 1. */
 interface Part {
 
     void write(int copy, StringBuilder to);

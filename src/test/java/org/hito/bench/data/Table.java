@@ -4,11 +4,11 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * What the catalogue says of a table.
+ * A table's metadata from the database catalogue.
  *
  * @param name quoted, with its schema
- * @param key places of the columns of the primary key
- * @param unique places of the columns of each unique index, the primary key among them
+ * @param key the positions of the primary key's columns
+ * @param unique the positions of the columns of each unique index, including the primary key
  */
 record Table(String name, List<Column> columns, List<Integer> key, List<List<Integer>> unique) {
 

@@ -3,7 +3,7 @@ package org.hito.bench.data;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A text with pieces in it that are others in each copy. */
+/** A text with parts that differ in each copy. */
 record Text(List<Part> parts) {
 
     /** One text of several. */

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.hito.platform.Sha256;
 
-/** Finds in texts what each copy has to say otherwise: ids, names, numbers, and digests of texts that have any of these. */
+/** Finds the parts of a text that must differ in each copy: ids, names, numbers, and hashes of texts that contain them. */
 final class Words {
 
     private static final String NOT_WITHIN_WORDS = "(?<![\\p{L}\\p{N}])(?:%s)(?![\\p{L}\\p{N}])";

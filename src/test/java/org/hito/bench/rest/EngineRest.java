@@ -17,8 +17,8 @@ import org.camunda.bpm.engine.impl.persistence.StrongUuidGenerator;
 import org.camunda.bpm.model.bpmn.Bpmn;
 
 /**
- * What Hito is measured beside: the engine with its own REST interface, in its default configuration (full history), without
- * sign-in. The interface is on the class path of the bench alone, so it is named by words.
+ * The reference system for benchmarks: the engine with its own REST API, in its default configuration (full history),
+ * without sign-in. That API is only on the benchmark's class path, so its classes are named by strings.
  */
 public final class EngineRest {
 

@@ -28,7 +28,7 @@ import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
-/** Rules of a body by version and day, what a round freezes of them, and bodies of one initiative. */
+/** Tests the dated versions of a body's rules, the rule that a round freezes, and bodies that belong to one initiative. */
 @HitoTest
 class RuleVersionTest {
 

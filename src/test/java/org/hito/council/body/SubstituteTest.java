@@ -29,7 +29,10 @@ import org.hito.workflow.task.MyTasks;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
-/** Substitutes where the rule allows them: dated, recorded for whom, and never a second ballot for a seat. */
+/**
+ * Tests substitutes: they need a rule that allows them, are dated, are recorded with whom they replace, and never give a
+ * seat a second ballot.
+ */
 @HitoTest
 class SubstituteTest {
 

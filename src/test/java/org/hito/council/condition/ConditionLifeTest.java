@@ -47,7 +47,7 @@ import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilde
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A condition from the resolution that set it to its end, by the real use cases and processes. */
+/** Tests a condition from the decision that set it to its end, through the real use cases and processes. */
 @HitoTest
 @RecordApplicationEvents
 @ExtendWith(SendsTwice.class)

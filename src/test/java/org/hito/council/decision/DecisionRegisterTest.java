@@ -39,7 +39,7 @@ import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilde
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** The register of decisions and the record of members, by everybody who may and may not read them. */
+/** Tests who may read the register of decisions and the members' records. */
 @HitoTest
 class DecisionRegisterTest {
 

@@ -24,7 +24,7 @@ import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
-/** Elections and alternatives as clients of the interface hold them. */
+/** Tests elections and votes between alternatives through the REST API. */
 @HitoTest
 class ElectionTest {
 

@@ -15,8 +15,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /**
- * Of 2,000 plans every second one is of energy and the others of tourism; the first ten are called fairs, the first three have papers on
- * water, and the first has a condition.
+ * Tests searching matters by text. Of 2,000 plans, half are about energy and half about tourism. The first ten are called
+ * fairs, the first three have documents about water, and the first has a condition.
  */
 class ItemsByWordsTest {
 

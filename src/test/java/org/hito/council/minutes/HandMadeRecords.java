@@ -10,8 +10,8 @@ import org.springframework.boot.test.context.TestComponent;
 import org.springframework.context.annotation.Primary;
 
 /**
- * Sessions that a test has put on record by hand, so that it says exactly what minutes are written from, before those that were
- * held.
+ * Session records that a test supplies by hand to control exactly what the minutes are written from. They take precedence
+ * over real sessions.
  */
 @TestComponent
 @Primary

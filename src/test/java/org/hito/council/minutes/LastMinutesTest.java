@@ -25,7 +25,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.test.web.servlet.MockMvc;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A council approves the minutes of its last session as first point of the next one, or sends them back. */
+/** Tests that a council approves or returns the minutes of its last session as the first item of the next one. */
 @HitoTest
 class LastMinutesTest {
 

@@ -21,7 +21,7 @@ import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** What minutes say that somebody may do is done; what they do not say is refused. */
+/** Checks that every command that minutes list in {@code may} succeeds, and every other is rejected. */
 @HitoTest
 class MinutesMayTest {
 

@@ -36,7 +36,10 @@ import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
-/** A council of seven from its convening to the second signature: the paper says exactly what happened. */
+/**
+ * Follows a council of seven from convening to the second signature, and checks that the minutes record exactly what
+ * happened.
+ */
 @HitoTest
 class MinutesOfSessionTest {
 

@@ -40,7 +40,7 @@ import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.security.crypto.bcrypt.BCryptPasswordEncoder;
 
-/** A council of seven with a secretary, what it voted on, and the record of the session in which it did. */
+/** A test fixture: a council of seven with a secretary, its matters, and the record of the session that voted on them. */
 @TestComponent
 public class MinutesScene {
 

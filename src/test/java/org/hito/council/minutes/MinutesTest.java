@@ -36,7 +36,7 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Minutes from their drafting to the second signature, and what no longer changes then. */
+/** Tests minutes from the draft to the second signature, and that they cannot change afterwards. */
 @HitoTest
 class MinutesTest {
 

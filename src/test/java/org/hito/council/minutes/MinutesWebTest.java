@@ -22,7 +22,7 @@ import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 
-/** Minutes as a client of the interface and a reader of the page meet them. */
+/** Tests minutes through the REST API and the pages. */
 @HitoTest
 @ExtendWith(SendsTwice.class)
 class MinutesWebTest {

@@ -7,7 +7,7 @@ import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.text.PDFTextStripper;
 import org.hito.testing.PdfUa;
 
-/** What a reader of the file finds. */
+/** Extracts the text and pages of a PDF. */
 public final class Paper {
 
     /** Left out, because it would interrupt a sentence that continues on the next page. */

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;
 
-/** Who was in the room and when, how each vote was given, and who objected: the paper says it as it was. */
+/** Checks that the minutes record who was present and when, how each vote was cast, and who objected. */
 @HitoTest
 class RecordInMinutesTest {
 

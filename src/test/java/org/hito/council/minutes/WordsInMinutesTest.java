@@ -39,7 +39,10 @@ import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilde
 import org.springframework.util.MultiValueMap;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Chair and secretary word the draft; the record stays, nobody writes over another unread, and the approval freezes all of it. */
+/**
+ * Tests how the chair and secretary edit the text of draft minutes: recorded facts do not change, no edit overwrites an
+ * unseen one, and approval freezes everything.
+ */
 @HitoTest
 @ExtendWith(SendsTwice.class)
 class WordsInMinutesTest {

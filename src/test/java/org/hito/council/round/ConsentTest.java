@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;
 
-/** A point that the chair takes as approved unless somebody objects. */
+/** Tests agenda items that the chair declares approved unless a member objects. */
 @HitoTest
 @ExtendWith(SendsTwice.class)
 class ConsentTest {

@@ -29,7 +29,7 @@ import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** Sets a council before an item: people, a body with as many seats as wanted, an initiative, and the process begun. */
+/** A test fixture: people, a body with any number of seats, an initiative, and a matter whose process has started. */
 @TestComponent
 @Import(SessionClient.class)
 public class CouncilScene {

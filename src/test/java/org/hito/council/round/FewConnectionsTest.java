@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
 /**
- * Many members look at one round and one session at the same time. A reader who held one connection and waited for another
- * would stop all of them once there are as many readers as connections, so each of them must do with one.
+ * Checks that reading a round or a session needs only one database connection. Readers that held one while waiting for
+ * another would deadlock the pool.
  */
 @HitoTest
 class FewConnectionsTest {

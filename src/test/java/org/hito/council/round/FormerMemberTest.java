@@ -18,7 +18,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Who was a member reads the sessions of that time and their minutes, missed or not, and nothing that came later. */
+/** Checks that a former member can read the sessions and minutes of their tenure, attended or not, and nothing later. */
 @HitoTest
 class FormerMemberTest {
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;
 
-/** What nobody may know of a vote today is not told as of an earlier day either. */
+/** Checks that as-of views do not reveal anything about a vote that is hidden today. */
 @HitoTest
 class RoundOfThePastTest {
 

@@ -28,7 +28,7 @@ import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 
-/** The pages of rounds and councils, without script. */
+/** Tests the pages of rounds and councils without JavaScript. */
 @HitoTest
 class RoundPageTest {
 

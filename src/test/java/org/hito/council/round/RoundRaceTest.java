@@ -28,7 +28,7 @@ import org.junit.jupiter.api.RepeatedTest;
 import org.springframework.beans.factory.annotation.Autowired;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Writers of one round that set out at the same moment: one after another, never half, never twice. */
+/** Checks that concurrent changes to one round are serialised, atomic and never applied twice. */
 @HitoTest
 class RoundRaceTest {
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;
 
-/** What a round tells to whom: to a recused member, to whoever keeps its session, and to those who vote there. */
+/** Tests what a round shows to a recused member, to the session's secretary and to its voters. */
 @HitoTest
 class RoundReadersTest {
 

@@ -23,7 +23,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 
-/** Rounds and bodies as a client of the interface meets them. */
+/** Tests rounds and bodies through the REST API. */
 @HitoTest
 @ExtendWith(SendsTwice.class)
 class RoundWebTest {

@@ -37,7 +37,7 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.test.web.servlet.MockMvc;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Secret ballots as members cast them, and what the database knows of them before and after. */
+/** Tests secret ballots, and what the database stores about them before and after the vote. */
 @HitoTest
 @ExtendWith(SendsTwice.class)
 class SecretBallotTest {

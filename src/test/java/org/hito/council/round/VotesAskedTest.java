@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** What a member is asked follows the rounds: missing until the vote is there, gone once the round is over. */
+/** Checks that a member's pending votes follow the rounds: missing until the vote is cast, and gone once the round is over. */
 @HitoTest
 class VotesAskedTest {
 

@@ -13,9 +13,9 @@ import org.hito.council.rule.ChoicePolicy.Result;
 import org.junit.jupiter.api.Test;
 
 /**
- * The policy against the text of the rule, which tries every set of options: chosen is whoever has a vote, and the majority where it is
- * asked for, and whom fewer others beat or equal than there are places. What a tie leaves open the chair fills, if the marks of the
- * chair among those tied find room.
+ * Compares the election policy with an oracle that tries every set of options. An option is chosen if it has a vote, has the
+ * majority where one is required, and fewer others beat or equal it than there are places. The chair's marks fill places
+ * left open by a tie, if they fit.
  */
 class ChoiceOracleTest {
 

@@ -9,7 +9,7 @@ import org.hito.council.rule.RuleOracle.Amount;
 import org.hito.council.rule.RuleOracle.Body;
 import org.hito.council.rule.RuleOracle.Text;
 
-/** Bodies and rules for the tests of the count, and their translation into what the policy takes. */
+/** Builds bodies and rules for the tally tests, and converts them to the policy's input. */
 public final class Rolls {
 
     private Rolls() {}

@@ -27,7 +27,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 
-/** Rules, substitutes, claims and what is shown of the count, as a client of the interface meets them. */
+/** Tests rules, substitutes, recusal claims and the visibility of the tally through the REST API. */
 @HitoTest
 @ExtendWith(SendsTwice.class)
 class RuleWebTest {

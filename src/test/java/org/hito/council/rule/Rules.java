@@ -2,7 +2,7 @@ package org.hito.council.rule;
 
 import org.jspecify.annotations.Nullable;
 
-/** The pack <i>simple</i> with one thing changed, for tests. */
+/** Test rules: the preset <i>simple</i> with one setting changed. */
 public final class Rules {
 
     private Rules() {}

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The policy against an oracle that knows only the text of the rules: no difference, in no body. */
+/** Checks that the tally policy agrees, for every body, with an oracle written only from the text of the rules. */
 class TallyOracleTest {
 
     private static final Amount HALF = new Amount(1, 2);

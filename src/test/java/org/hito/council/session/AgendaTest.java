@@ -27,7 +27,7 @@ import org.springframework.mock.web.MockMultipartFile;
 import org.springframework.test.web.servlet.MockMvc;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What an agenda may hold besides votes: its order, what is heard, who presents it, and files to read. */
+/** Tests an agenda's order, items without a vote, presenters and attached files. */
 @HitoTest
 @ExtendWith(SendsTwice.class)
 class AgendaTest {

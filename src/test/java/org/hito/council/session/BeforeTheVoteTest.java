@@ -27,7 +27,10 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.test.web.servlet.MockMvc;
 
-/** What happens around a vote: when it closes, what members ask, say by phone or too late, and who comes to a session. */
+/**
+ * Tests what surrounds a vote: its closing time, members' questions, votes by phone, late votes, and who will attend a
+ * session.
+ */
 @HitoTest
 @ExtendWith(SendsTwice.class)
 class BeforeTheVoteTest {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Whole working days lie between convening and session, and what is odd about a call is told before it goes out. */
+/** Checks that the notice period counts whole working days, and that warnings appear before the invitation is sent. */
 @HitoTest
 class NoticePeriodTest {
 

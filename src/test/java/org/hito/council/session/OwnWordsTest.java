@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.support.ResourceBundleMessageSource;
 
-/** A record does not say that people got mails where none left. */
+/** Checks that a record does not claim that mails were sent when none were. */
 class OwnWordsTest {
 
     @ParameterizedTest

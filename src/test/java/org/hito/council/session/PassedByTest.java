@@ -23,7 +23,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.MockMvc;
 
-/** What is told of a matter that a session, or its day, has passed by. */
+/** Tests what is shown for a matter that was left undecided by its session or past its date. */
 @HitoTest
 class PassedByTest {
 

@@ -21,7 +21,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** From what is ready for the council, by one click each of director and secretary, to its agenda. */
+/**
+ * Tests that a matter that is ready for the council reaches the agenda with one click each from the director and the
+ * secretary.
+ */
 @HitoTest
 class ProposeForAgendaTest {
 

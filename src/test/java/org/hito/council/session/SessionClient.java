@@ -17,7 +17,7 @@ import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilde
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Holds sessions by the interface, in the name of whoever is asked to. */
+/** A test client that runs sessions through the REST API as any user. */
 @TestComponent
 public class SessionClient {
 

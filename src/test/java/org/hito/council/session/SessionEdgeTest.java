@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What a session refuses, what becomes of what it leaves, and who wins where two set out at once. */
+/** Tests a session's edge cases: rejected commands, items left undecided, and concurrent requests. */
 @HitoTest
 class SessionEdgeTest {
 

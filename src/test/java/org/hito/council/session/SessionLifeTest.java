@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
 
-/** A session from its convening to its end, as clients of the interface hold it. */
+/** Tests a session from convening to its end through the REST API. */
 @HitoTest
 @ExtendWith(SendsTwice.class)
 class SessionLifeTest {

@@ -19,7 +19,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** What a session says that somebody may do is done; what it does not say is refused. */
+/** Checks that every command that a session lists in {@code may} succeeds, and every other is rejected. */
 @HitoTest
 class SessionMayTest {
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** What counts at a session, and what becomes of its points where it is moved, called off or closed early. */
+/** Tests what counts in a session, and what happens to its items if it is moved, cancelled or closed early. */
 @HitoTest
 class SessionOutcomeTest {
 

@@ -20,7 +20,7 @@ import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Convening and moving a session by its pages, without script. */
+/** Tests convening and rescheduling a session on its pages without JavaScript. */
 @HitoTest
 class SessionPageTest {
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;
 
-/** Who votes on a point, who reads it, and what becomes of one that a session leaves. */
+/** Tests who votes on an agenda item, who reads it, and what happens to one that a session leaves undecided. */
 @HitoTest
 class WhoVotesTest {
 

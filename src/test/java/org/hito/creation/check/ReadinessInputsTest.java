@@ -8,7 +8,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
 
-/** What the readiness table (Q12, Q2) is given is counted from the dossier. */
+/** Checks that the inputs of the readiness table (Q12, Q2) are counted from the dossier. */
 class ReadinessInputsTest {
 
     private final JsonMapper json = JsonMapper.shared();

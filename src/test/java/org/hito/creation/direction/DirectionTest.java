@@ -37,7 +37,7 @@ import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockMvcRequestBuilders;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A director who leaves or is ill: somebody else is named, and what waits changes hands. */
+/** Tests replacing a director who leaves or is ill, and handing over their open work. */
 @HitoTest
 class DirectionTest {
 

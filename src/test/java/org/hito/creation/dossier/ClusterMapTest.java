@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The map of a cluster as a picture. */
+/** Tests the layout of the cluster map. */
 class ClusterMapTest {
 
     private final ObjectNode data = JsonMapper.shared().createObjectNode();

@@ -28,7 +28,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What was entered in a phase is corrected until its milestone is submitted, and what followed from it follows. */
+/** Checks that a phase's answers can be corrected until its milestone is submitted, and that their effects are updated. */
 @HitoTest
 class CorrectionTest {
 

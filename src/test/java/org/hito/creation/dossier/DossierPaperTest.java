@@ -20,7 +20,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.MockMvc;
 
-/** What was submitted, as a paper that says what the council got and by which fingerprint. */
+/** Checks that the PDF of a submitted dossier shows what the council received, with its hash. */
 @HitoTest
 class DossierPaperTest {
 

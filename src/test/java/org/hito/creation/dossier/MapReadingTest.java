@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Looking around in the map of a cluster. */
+/** Tests exploring the cluster map. */
 class MapReadingTest {
 
     private final ObjectNode data = (ObjectNode)

@@ -37,7 +37,10 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 
-/** Advisers on the action plan: asked in structuring, heard in person only, and never waited for longer than needed. */
+/**
+ * Tests the advisers' opinions on the action plan: they are requested during structuring, given only in person, and not
+ * awaited longer than needed.
+ */
 @HitoTest
 class AdvisoryOpinionTest {
 

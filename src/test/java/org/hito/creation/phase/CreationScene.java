@@ -36,7 +36,7 @@ import org.springframework.boot.test.context.TestComponent;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A director with a team and a promoter council, and what they do, by the real use cases. */
+/** A test fixture: a director with a team and a promoter council, who act through the real use cases. */
 @TestComponent
 public class CreationScene {
 

@@ -26,7 +26,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.MockMvc;
 
-/** One rule for the dates of milestones, whether they are set, moved, passed or given back by a hold. */
+/** Checks that one rule governs milestone dates, whether they are set, moved, missed or extended by a hold. */
 @HitoTest
 class MilestoneDatesTest {
 

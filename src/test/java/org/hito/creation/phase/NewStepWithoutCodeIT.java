@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** A region adds a step by a model and a form, with no Java: it is worked, read, frozen and on record like any other. */
+/** Checks that a step that a region adds with only a model and a form is completed, shown, frozen and audited like any other. */
 @HitoTest
 class NewStepWithoutCodeIT {
 

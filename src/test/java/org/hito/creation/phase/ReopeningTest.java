@@ -26,7 +26,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** A condition lapses: its milestone is voted on again, the phase goes on, and the next submission waits. */
+/** Checks that when a condition lapses, its milestone is voted on again, the phase continues, and the next submission waits. */
 @HitoTest
 class ReopeningTest {
 

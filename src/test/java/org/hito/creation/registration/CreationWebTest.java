@@ -35,7 +35,7 @@ import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilde
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Initiatives, their dossier and their actors over HTTP, as pages without script and as data. */
+/** Tests initiatives, their dossier and their participants through the REST API and the pages without JavaScript. */
 @HitoTest
 @ExtendWith(SendsTwice.class)
 class CreationWebTest {

@@ -28,7 +28,7 @@ import org.springframework.mock.web.MockMultipartFile;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockMultipartHttpServletRequestBuilder;
 
-/** The grid of actors in phase I, used without script. */
+/** Tests the grid of participants in phase I without JavaScript. */
 @HitoTest
 class ActorGridTest {
 

@@ -40,7 +40,7 @@ import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 import tools.jackson.databind.node.ArrayNode;
 
-/** Advisers stand for firms of their own cluster (Q31), as its register of actors knows them. */
+/** Checks that advisers represent firms that are participants of their own cluster (Q31). */
 @HitoTest
 class AdviserFirmsTest {
 

@@ -21,7 +21,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The study behind a hypothesis is attached once, and its data are of a day that has been. */
+/** Checks that the study behind a hypothesis is attached only once, and that its data are not dated in the future. */
 @HitoTest
 class GivenOnceTest {
 

@@ -23,7 +23,7 @@ import org.hito.platform.WorkingDays;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** When milestones are to be expected. Today is Monday, 1 March 2027; there is no holiday until the 22nd. */
+/** Tests the forecast of milestone dates. Today is Monday, 1 March 2027; there is no holiday until the 22nd. */
 class StationsTest {
 
     private static final Instant NOW = Instant.parse("2027-03-01T15:00:00Z");

@@ -49,7 +49,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** What the drill says is held against what happens when the institution really leaves. */
+/** Compares a drill's prediction with what happens when the institution really leaves. */
 @HitoTest
 class RunDrillTest {
 

@@ -30,7 +30,10 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 
-/** Contributions by API: recorded, received in parts, spent no further than received, withdrawn, and by whom. */
+/**
+ * Tests contributions through the REST API: recording, partial receipts, spending up to the amount received, withdrawal and
+ * permissions.
+ */
 @HitoTest
 @ExtendWith(SendsTwice.class)
 class ContributionWebTest {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;
 
-/** Forms of phases tell contributions again and again in rework; nothing counts twice and nothing recorded by people is lost. */
+/** Checks that resubmitting a phase's forms neither duplicates contributions nor loses those recorded by hand. */
 @HitoTest
 class PhaseResourcesTest {
 

@@ -13,7 +13,7 @@ import org.hito.finance.contribution.ContributionStatus;
 import org.hito.finance.contribution.ResourcePlan;
 import org.junit.jupiter.api.Test;
 
-/** How far resources go: exact, in one currency, for the initiative itself; and what is late. */
+/** Tests how far an initiative's own resources cover its budget, exactly and in one currency, and which are overdue. */
 class CoverageTest {
 
     private static final ResourcePlan PLAN = new ResourcePlan(new BigDecimal("50"), "COP", new BigDecimal("2"));

@@ -27,7 +27,7 @@ import org.springframework.test.web.servlet.request.AbstractMockHttpServletReque
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 import tools.jackson.databind.JsonNode;
 
-/** The pages of funding, without script: record, note with a file, be told what is wrong, withdraw. */
+/** Tests the funding pages without JavaScript: recording, receipts with a file, validation errors and withdrawal. */
 @HitoTest
 class FundingPagesTest {
 

@@ -21,7 +21,7 @@ import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** A firm stands in a market where its last step there has led it. */
+/** Checks that a firm's status in a market is that of its last step there. */
 @HitoTest
 class MarketsTest {
 

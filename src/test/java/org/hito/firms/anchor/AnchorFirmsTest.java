@@ -21,7 +21,7 @@ import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Whom an anchor firm pulls is recorded, changed with its history, and drawn; only the team and the auditor read it. */
+/** Tests recording, changing and drawing the firms that an anchor firm supports. Only the team and auditors may read them. */
 @HitoTest
 class AnchorFirmsTest {
 

@@ -26,7 +26,7 @@ import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Once their day has passed the director is asked, once, what became of commitments; the team can say it earlier. */
+/** Checks that the director is asked once about commitments that are past their date. The team can report on them earlier. */
 @HitoTest
 class CommitmentsTest {
 

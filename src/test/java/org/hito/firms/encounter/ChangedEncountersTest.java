@@ -33,7 +33,7 @@ import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** An encounter after it was convened: it changes, is called off, and what was recorded of it is put right. */
+/** Tests changing and cancelling a firm event after its invitation, and correcting its records. */
 @HitoTest
 @ExtendWith(SendsTwice.class)
 class ChangedEncountersTest extends HonestActs {

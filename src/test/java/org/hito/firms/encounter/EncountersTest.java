@@ -28,7 +28,7 @@ import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Encounters by the interface: convened, planned, seen at the door, and what came of them. */
+/** Tests firm events through the REST API: invitation, planning, check-in and outcomes. */
 @HitoTest
 @ExtendWith(SendsTwice.class)
 class EncountersTest extends HonestActs {

@@ -25,7 +25,7 @@ import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** What firms need: from forms of the phases and from the team, and what answers it. */
+/** Tests firms' needs, from the phases' forms and from the team, and the responses to them. */
 @HitoTest
 @ExtendWith(SendsTwice.class)
 class NeedsTest {

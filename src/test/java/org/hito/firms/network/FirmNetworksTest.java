@@ -26,7 +26,7 @@ import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Firms form a network, come and go, do things together, and change its rules in a meeting. */
+/** Tests firm networks: founding, joining and leaving, joint activities, and changing the rules in a meeting. */
 @HitoTest
 @ExtendWith(SendsTwice.class)
 class FirmNetworksTest {

@@ -30,7 +30,10 @@ import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Somebody of a firm is invited, sees and says what is the firm's own, and is out with the consent. */
+/**
+ * Checks that a firm's contact is invited, can see and edit only that firm's data, and loses access when consent is
+ * withdrawn.
+ */
 @HitoTest
 @ExtendWith(SendsTwice.class)
 class OwnFirmTest {

@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** On which days around the last one to pay a firm is reminded, if nobody has reminded it. */
+/** Tests on which days around its payment deadline a firm is reminded, if it has not been reminded yet. */
 class ReminderPolicyTest {
 
     private static final LocalDate PAY_BY = LocalDate.of(2026, 3, 31);

@@ -34,7 +34,10 @@ import org.springframework.mock.web.MockMultipartFile;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 
-/** A charged service leaves an amount due, paid in part or whole with the receipt, never more, and beside contributions. */
+/**
+ * Checks that a charged service leaves an amount due, which is paid in part or in full with a receipt, never overpaid, and
+ * kept apart from contributions.
+ */
 @HitoTest
 @ExtendWith(SendsTwice.class)
 class ChargeTest {

@@ -18,7 +18,10 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 
-/** The pages of services, without script: register, deliver, be refused the second time and go on to the council. */
+/**
+ * Tests the service pages without JavaScript: registering, delivering, being rejected the second time, and asking the
+ * council.
+ */
 @HitoTest
 class ServicePagesTest {
 

@@ -38,7 +38,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.mock.web.MockMultipartFile;
 import org.springframework.test.web.servlet.MockMvc;
 
-/** What an administrator says of the community holds everywhere, and is on record. */
+/** Checks that the community's settings apply everywhere and are audited. */
 @HitoTest
 class CommunityWebIT {
 

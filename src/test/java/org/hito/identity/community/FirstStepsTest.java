@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What comes next on the way to the first session. */
+/** Tests which setup step comes next on the way to the first session. */
 class FirstStepsTest {
 
     private record Step(String name, boolean done, boolean canWait, boolean endsTheBeginning) implements FirstStep {

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** By which shorter forms people call somebody, and which of them tell of nobody. */
+/** Tests which short forms are derived from a person's name, and which are too vague to identify anyone. */
 class FormsOfNameTest {
 
     @ParameterizedTest

@@ -32,7 +32,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.ResultActions;
 
-/** Where no mail leaves, an administrator hands the link over. */
+/** Checks that an administrator can hand over the invitation link if no mail is sent. */
 @HitoTest
 class InvitationTest {
 

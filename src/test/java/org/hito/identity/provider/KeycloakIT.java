@@ -31,7 +31,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 
-/** People who come in by a real Keycloak, as they do it: by its form, with a browser that is led there and back. */
+/** Tests signing in through a real Keycloak, with its form and the browser's redirects. */
 @HitoTest(
         properties = {
             "spring.security.oauth2.client.registration.keycloak.client-id=hito",

@@ -19,8 +19,8 @@ import java.util.concurrent.TimeUnit;
 import org.springframework.util.FileSystemUtils;
 
 /**
- * A Keycloak of its own, on a free port of the loopback address, with the realm of {@code src/test/resources/keycloak}. Maven lays
- * the program down below {@code target}; what it has made of the realm stays there for the next time.
+ * Starts a real Keycloak on a free loopback port, with the realm in {@code src/test/resources/keycloak}. Maven unpacks it
+ * under {@code target}, where the imported realm is cached for the next run.
  */
 final class RealKeycloak implements AutoCloseable {
 

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.springframework.web.util.HtmlUtils;
 
-/** A browser that is led from one server to another and back: pages, forms, links and cookies, and nothing else. */
+/** A minimal browser that follows redirects between two servers. It supports only pages, forms, links and cookies. */
 final class TwoServersBrowser {
 
     private static final Pattern HIDDEN =

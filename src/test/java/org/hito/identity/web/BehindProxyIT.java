@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
-/** With the settings as they come, a proxy on the same machine that talks HTTPS with the browsers. */
+/** Tests the default settings behind an HTTPS proxy on the same machine. */
 @HitoTest
 class BehindProxyIT {
 

@@ -26,7 +26,7 @@ import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 
-/** Hito below a path of its server, and with a proxy named that is not the one that asks. */
+/** Tests Hito under a context path, and with a configured proxy that is not the one sending the request. */
 @DemoTest
 @OwnContext("runs below a context path")
 class BelowPathIT {

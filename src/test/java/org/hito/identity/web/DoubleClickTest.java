@@ -8,7 +8,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.session.FindByIndexNameSessionRepository;
 import org.springframework.session.Session;
 
-/** Two requests of one session that are under way at once, each with a notice for the next page. */
+/** Tests two concurrent requests of one session, each with a flash message for the next page. */
 @HitoTest
 class DoubleClickTest {
 

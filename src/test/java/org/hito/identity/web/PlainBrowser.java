@@ -15,7 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Asks a real server as a browser does that has a proxy before it: keeps cookies, sends the token of a form, follows nothing. */
+/** Calls a real server like a browser behind a proxy: it stores cookies, sends the CSRF token and follows no redirects. */
 class PlainBrowser {
 
     private static final Pattern TOKEN = Pattern.compile("name=\"_csrf\" value=\"([^\"]+)\"");

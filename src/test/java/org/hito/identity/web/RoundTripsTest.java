@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;
 
-/** Who is asking costs one statement, whatever is done afterwards. */
+/** Checks that identifying the current user takes one SQL statement per request. */
 @HitoTest
 class RoundTripsTest {
 

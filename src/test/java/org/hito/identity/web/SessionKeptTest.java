@@ -10,7 +10,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.session.FindByIndexNameSessionRepository;
 import org.springframework.session.Session;
 
-/** That somebody goes on working is kept now and then; whatever else changes in a session, at once. */
+/** Checks that a session's last access time is stored only periodically, and any other change at once. */
 @HitoTest
 class SessionKeptTest {
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** However an initiative ends, nobody is left with a vote on it that no longer counts. */
+/** Checks that open votes on an initiative are ended, however the initiative ends. */
 @HitoTest
 class VotesEndWithInitiativeTest {
 

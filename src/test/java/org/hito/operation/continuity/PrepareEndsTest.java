@@ -29,7 +29,7 @@ import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 import tools.jackson.databind.node.JsonNodeFactory;
 
-/** What backs an initiative waits for its director nine months before it ends, and for nobody else. */
+/** Checks that the director, and no other user, is prompted nine months before something that supports the initiative ends. */
 @HitoTest
 class PrepareEndsTest {
 

@@ -37,7 +37,10 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.node.ObjectNode;
 
-/** An approved design becomes a council, a term and groups; what does not is asked about before milestone IV, and stops nothing. */
+/**
+ * Checks that an approved design becomes a council, an appointment and working groups. Anything missing is queried before
+ * milestone IV, but blocks nothing.
+ */
 @HitoTest
 class FoundingTest {
 

@@ -20,7 +20,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 
-/** The plan of phase IV says what is told next; what was told moves it on. */
+/** Checks that the communication plan of phase IV sets the next communication, and that recording one advances it. */
 @HitoTest
 class CommunicationWebTest {
 

@@ -30,7 +30,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 
-/** Actions of a year under way: from where they begin, and what their owners say of them without an account. */
+/** Tests the actions of a running year: their baselines, and how their owners report on them without an account. */
 @HitoTest
 @ExtendWith(SendsTwice.class)
 class ActionLinksTest {

@@ -26,7 +26,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.MockMvc;
 
-/** A year as people find it: its diagram after that of the creation, and its plan with what each action costs. */
+/** Tests a year's pages: its diagram after that of the creation, and its plan with the cost of each action. */
 @HitoTest
 class YearPagesTest {
 

@@ -31,7 +31,10 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 
-/** Whatever names a firm, the same rules say whether it takes part, and the register of the initiative says what became of it. */
+/**
+ * Checks that the same eligibility rules apply wherever a firm is named, and that the initiative's list of participants
+ * shows the result.
+ */
 @HitoTest
 class AdmissionTest {
 

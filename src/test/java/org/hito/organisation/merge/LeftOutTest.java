@@ -17,7 +17,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Who was named wrongly leaves the actors; what was told of them meanwhile stays on record. */
+/** Checks that a wrongly named organisation is removed from the participants, while the records made about it remain. */
 @HitoTest
 class LeftOutTest {
 

@@ -25,7 +25,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 
-/** All that the page of an organisation tells is told to programs too, and only of initiatives that the reader sees. */
+/** Checks that the REST API returns everything on an organisation's page, limited to the initiatives that the user may see. */
 @HitoTest
 class ActorWholeTest {
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;
 
-/** The fields of a form are drawn again whatever was typed so far. */
+/** Checks that a form's fields can be re-rendered with any input so far. */
 @HitoTest
 class FieldsAgainTest {
 

@@ -31,8 +31,8 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Whatever is sent to the endpoints of actors, money, services and projects is taken as it is meant or refused: nothing fails on
- * our side, and of what is refused nothing is stored.
+ * Checks that any input to the endpoints for organisations, money, services and projects is either accepted as meant or
+ * rejected. It never causes a server error, and rejected input is not stored.
  */
 @HitoTest
 class HostileInputTest {

@@ -1,6 +1,6 @@
 package org.hito.organisation.register;
 
-/** A firm of which everything is known that the rules ask of a participant. */
+/** A test firm with all the data that the eligibility rules need. */
 public final class KnownFirm {
 
     /** The same, as what is sent of an organisation has it. */

@@ -31,7 +31,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.MessageSource;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Lists as chambers keep them and as people, Windows and spreadsheets save them; all firms are invented. */
+/** Tests importing realistic lists of chambers, as people, Windows and spreadsheet programs save them. All firms are invented. */
 @HitoTest
 class FilesAsSavedTest {
 

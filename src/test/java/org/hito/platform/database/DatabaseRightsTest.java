@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The application works with rows and never with tables, those of migrations to come included. */
+/** Checks that the application's database user can change rows but not tables, including those of future migrations. */
 class DatabaseRightsTest {
 
     static TestPostgres.Database database;

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The embedded database with the settings that people's data get. Tests share one data folder, as starts do. */
+/** Tests the embedded database with production settings. The tests share one data folder, as successive starts do. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class EmbeddedDatabaseIT {
 

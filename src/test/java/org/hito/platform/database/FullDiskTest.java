@@ -12,7 +12,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.util.unit.DataSize;
 
-/** What happens when the disk fills up; how full it is, is told by the test. */
+/** Tests what happens when the disk fills up. The test simulates the free space. */
 @ExtendWith(OutputCaptureExtension.class)
 class FullDiskTest {
 

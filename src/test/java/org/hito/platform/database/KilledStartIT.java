@@ -12,7 +12,10 @@ import org.hito.testing.ChildJvm;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** SIGKILL of a JVM that has the database open, at the moments that matter; the next start finds every committed row. */
+/**
+ * Kills a JVM with SIGKILL at critical moments while its database is open, and checks that the next start finds every
+ * committed row.
+ */
 class KilledStartIT {
 
     /** What the first start leaves on disk, in order; it is killed as soon as each of them appears. */

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Data that a PostgreSQL 16 has written, with its programs beside them, as an earlier Hito leaves them. */
+/** Tests upgrading a PostgreSQL 16 data folder with its binaries, as an earlier Hito leaves it. */
 @EnabledOnOs(value = OS.LINUX, architectures = "amd64")
 class OlderServerIT {
 

@@ -22,7 +22,7 @@ import org.hito.workflow.engine.MomentsInUtc;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Data of before are backed up and then changed; data of later are left alone. */
+/** Checks that an older schema is backed up and then migrated, and that a newer one is left alone. */
 class SchemaUpgradeTest {
 
     @TempDir

@@ -9,7 +9,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 
-/** The database of a Hito that runs in another process, by what lies in its data folder. */
+/** Connects to the database of a Hito instance in another process, using the files in its data folder. */
 public final class ServedDatabase {
 
     private final Path folder;

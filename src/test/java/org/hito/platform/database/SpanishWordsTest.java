@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** People sort and find words by Spanish rules, also where the database was made without a language. */
+/** Checks that sorting and searching follow Spanish rules, even in a database created without a locale. */
 class SpanishWordsTest {
 
     private static Connection database;

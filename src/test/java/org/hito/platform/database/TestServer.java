@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.hito.platform.startup.StartupRefused;
 
-/** The embedded server as tests want it: quick instead of durable, with room for many contexts. */
+/** The embedded PostgreSQL server for tests: fast instead of durable, with capacity for many Spring contexts. */
 public final class TestServer {
 
     /** The one that the application finds in its data folder. */

@@ -11,7 +11,10 @@ import java.util.List;
 import org.hito.testing.TestPostgres;
 import org.junit.jupiter.api.Test;
 
-/** Whoever adds a table, a column or a view decides whether it can be read as it stood, by {@code keep_past} in the same migration. */
+/**
+ * Checks that every migration that adds a table, column or view decides, through {@code keep_past}, whether as-of views can
+ * read it.
+ */
 class KeptTablesTest {
 
     /** Secrets, drafts, mails, files of others, and people, who may ask to be erased. */

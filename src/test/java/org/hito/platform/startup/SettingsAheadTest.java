@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.mock.env.MockEnvironment;
 
-/** Settings that cannot be meant are refused in one sentence. */
+/** Checks that invalid settings are rejected with a one-sentence message. */
 class SettingsAheadTest {
 
     @ParameterizedTest

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.i18n.LocaleContextHolder;
 
-/** Money as people read it. */
+/** Tests the formatting of amounts of money. */
 class AmountsTest {
 
     private final Amounts amounts = new Amounts();

@@ -14,7 +14,7 @@ import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.web.servlet.LocaleResolver;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What fails once part of an answer has been sent must not look whole. */
+/** Checks that a response that fails after part of it was sent does not look complete. */
 @ExtendWith(OutputCaptureExtension.class)
 class BrokenOffTest {
 

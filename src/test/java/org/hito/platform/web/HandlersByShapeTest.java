@@ -15,7 +15,7 @@ import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 
-/** Whoever answers a path is found however its words are written, and nobody answers one that only looks alike. */
+/** Checks that a path's handler is found however the path is spelt, and that a path that only looks similar has none. */
 @HitoTest
 class HandlersByShapeTest {
 

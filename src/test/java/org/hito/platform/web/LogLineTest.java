@@ -22,7 +22,7 @@ import org.springframework.core.env.Environment;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.web.context.support.ServletRequestHandledEvent;
 
-/** A line of the log says when, and for whom. */
+/** Checks that each log line has its time and user. */
 @HitoTest
 class LogLineTest {
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
-/** What the container refuses before the application sees it is answered in the application's words. */
+/** Checks that requests rejected by the servlet container get the application's own error responses. */
 @DemoTest
 class MalformedTargetTest {
 

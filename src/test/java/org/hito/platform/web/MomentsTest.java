@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.context.support.ReloadableResourceBundleMessageSource;
 
-/** Dates as people read them: seen from Friday, 20 November 2026, without holidays. */
+/** Tests the formatting of dates, relative to Friday, 20 November 2026, without holidays. */
 class MomentsTest {
 
     private static final ZoneId BOGOTA = ZoneId.of("America/Bogota");

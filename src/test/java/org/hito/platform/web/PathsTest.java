@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Addresses are told as people write their words, and still mean the same. */
+/** Checks that URLs are shown in readable form without changing their meaning. */
 class PathsTest {
 
     @ParameterizedTest

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.context.support.ResourceBundleMessageSource;
 
-/** Sentences with their values as people write them. */
+/** Tests messages with formatted values. */
 class PhrasesTest {
 
     private static final ZoneId BOGOTA = ZoneId.of("America/Bogota");

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What no page may do, because it would fail quietly: in the browser, in the other language or in the template engine. */
+/** Checks templates for mistakes that would fail silently in the browser, in the other language or in the template engine. */
 class TemplateRulesTest {
     private static final Path TEMPLATES = Path.of("src/main/resources/templates");
     private static final Path TEXTS = Path.of("src/main/resources/i18n");

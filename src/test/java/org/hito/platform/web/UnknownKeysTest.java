@@ -16,7 +16,7 @@ import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 
-/** Keys that have no place in a request are refused by name, whoever reads the request, and nothing is done. */
+/** Checks that unknown keys in a request are rejected by name on every endpoint, and that nothing is changed. */
 @HitoTest
 class UnknownKeysTest {
 

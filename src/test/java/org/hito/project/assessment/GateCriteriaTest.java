@@ -8,7 +8,7 @@ import org.hito.workflow.engine.DecisionTables;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What is weighed at each gate, and that the weights of a gate are parts of a hundred. */
+/** Tests the criteria of each gate, and that their weights add up to 100. */
 class GateCriteriaTest {
 
     @ParameterizedTest

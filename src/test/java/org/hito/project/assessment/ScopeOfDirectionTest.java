@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What lies outside the scope of the direction (Q30) is flagged with its rule, and nothing else is. */
+/** Checks that exactly the points outside the remit of an initiative's management (Q30) are flagged, each with its rule. */
 class ScopeOfDirectionTest {
 
     private static final Map<String, String> CLEAN = Map.of(

@@ -37,7 +37,7 @@ import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 
-/** What pages and interface offer to do with money is done, and what they do not offer is refused. */
+/** Checks that every money command that the pages and the REST API offer succeeds, and every other is rejected. */
 @HitoTest
 class MoneyActsTest {
 

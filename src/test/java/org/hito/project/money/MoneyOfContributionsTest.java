@@ -39,7 +39,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 
-/** What is given to a project is spent as its gates allow, and no money goes to firms (Q21, Q37). */
+/** Checks that contributions to a project are spent only as its gates allow, and that no money goes to firms (Q21, Q37). */
 @HitoTest
 class MoneyOfContributionsTest {
 

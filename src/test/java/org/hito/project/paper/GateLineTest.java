@@ -13,7 +13,7 @@ import org.hito.project.register.GateOutcome;
 import org.hito.project.register.ProjectStatus;
 import org.junit.jupiter.api.Test;
 
-/** The way of a project with its gates. */
+/** Tests the display of a project's progress through its gates. */
 class GateLineTest {
 
     @Test

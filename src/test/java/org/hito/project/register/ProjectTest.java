@@ -15,7 +15,7 @@ import org.hito.project.register.Deliverable.Progress;
 import org.hito.project.register.Deliverable.Status;
 import org.junit.jupiter.api.Test;
 
-/** A project moves by gate decisions only, and each releases the part of the stage that it opens. */
+/** Checks that only gate decisions advance a project, and that each releases the budget part of the next stage. */
 class ProjectTest {
 
     private static final Instant NOW = Instant.parse("2030-03-04T15:00:00Z");

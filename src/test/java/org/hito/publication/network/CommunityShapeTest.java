@@ -23,7 +23,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What a community tells has the stated shape, and what has not is found. */
+/** Checks that a community's public data match the schema, and that violations are detected. */
 class CommunityShapeTest {
 
     private static final LocalDate DAY = LocalDate.of(2031, 5, 2);

@@ -32,7 +32,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Other communities are servers of this test on this machine. */
+/** Tests fetching other communities' data from local servers that the test starts. */
 @HitoTest
 class NeighboursTest {
 

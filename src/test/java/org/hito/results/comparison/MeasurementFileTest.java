@@ -36,7 +36,10 @@ import org.springframework.test.web.servlet.request.AbstractMockHttpServletReque
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Sheets as chambers have them become measurements of an initiative and values of its firms, which are compared in groups. */
+/**
+ * Tests importing realistic spreadsheets as an initiative's measurements and per-firm values, which are then compared by
+ * group.
+ */
 @HitoTest
 class MeasurementFileTest {
 

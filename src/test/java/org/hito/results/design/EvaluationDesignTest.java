@@ -16,7 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;
 
-/** What is evaluated is said by the team, read by whoever sees the initiative, and stays readable as it was. */
+/**
+ * Checks that the team writes the evaluation design, that the initiative's readers can read it, and that earlier versions
+ * remain.
+ */
 @HitoTest
 class EvaluationDesignTest {
 

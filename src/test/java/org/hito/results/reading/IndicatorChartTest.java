@@ -19,7 +19,7 @@ import org.hito.results.measurement.Measurement;
 import org.hito.results.reading.ToldValue.Kind;
 import org.junit.jupiter.api.Test;
 
-/** Another baseline may be of a day before the last measurement. */
+/** Tests the chart when a new baseline is dated before the last measurement. */
 class IndicatorChartTest {
 
     private static final LocalDate FIRST = LocalDate.of(2025, 1, 15);

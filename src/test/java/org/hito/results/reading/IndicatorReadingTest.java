@@ -14,7 +14,7 @@ import org.hito.workflow.engine.DecisionTables;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** How far a value stays behind its targets, and what the table makes of it. */
+/** Tests how far a value is behind its targets, and the status that the decision table derives from that. */
 class IndicatorReadingTest {
 
     private static final LocalDate START = LocalDate.of(2026, 1, 1);

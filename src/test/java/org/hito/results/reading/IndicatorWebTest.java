@@ -27,7 +27,7 @@ import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilde
 import org.springframework.web.util.HtmlUtils;
 import tools.jackson.databind.json.JsonMapper;
 
-/** An indicator from its definition to its reading, by page and by interface. */
+/** Tests an indicator from its definition to its status, through the pages and the REST API. */
 @HitoTest
 class IndicatorWebTest {
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
 
-/** What a table has said once of some inputs it says again, until there is another table. */
+/** Tests that the result of a decision table is cached per input until a new table is deployed. */
 @HitoTest
 class CamundaDecisionsTest {
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.util.ClassUtils;
 
-/** What must not be on the class path beside the engine. */
+/** Checks that unwanted libraries and script engines are not on the class path with the process engine. */
 class EngineDoorsTest {
 
     @ParameterizedTest

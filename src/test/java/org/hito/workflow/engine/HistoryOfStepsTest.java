@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** What of the engine's history is written when the demonstration has lived for years. */
+/** Checks which engine history is stored after the demo has simulated several years. */
 @DemoTest
 class HistoryOfStepsTest {
 

@@ -12,7 +12,7 @@ import org.springframework.boot.context.event.ApplicationStartedEvent;
 import org.springframework.boot.test.context.TestConfiguration;
 import org.springframework.context.event.EventListener;
 
-/** Jobs run when the application is ready, and not while it makes or mends its data before that. */
+/** Tests that jobs run only once the application is ready, not while it creates or repairs data at startup. */
 @HitoTest(properties = "hito.test.jobs=true")
 @OwnContext("observes the start of the job executor")
 class JobExecutorStartIT {

@@ -35,7 +35,7 @@ import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Models, forms and code name one another in both directions: nothing missing, nothing left over. */
+/** Checks that BPMN models, forms and code refer to each other consistently: nothing is missing and nothing is unused. */
 @Timeout(20)
 class ModelCodeTest {
 

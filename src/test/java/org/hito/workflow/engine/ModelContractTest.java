@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.w3c.dom.Element;
 import org.w3c.dom.Node;
 
-/** What every model in {@code bpmn/} keeps to, so that a stranger finds any step in two hops. */
+/** Checks the conventions of every model in {@code bpmn/}, which let a newcomer find the code of any step in two hops. */
 @Timeout(20)
 class ModelContractTest {
 

@@ -15,8 +15,8 @@ import org.camunda.community.process_test_coverage.junit5.platform7.ProcessEngin
 import org.hito.testing.TestPostgres;
 
 /**
- * The engine on which models are played without the application: on a database of its own, with stand-ins for the beans
- * that they name, and with nothing running in the background.
+ * A process engine for testing models without the application. It has its own database, uses stubs for the beans that the
+ * models name, and runs no background jobs.
  */
 public final class ModelEngine {
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.w3c.dom.Element;
 
-/** Whatever a person reads in a model has both languages: Spanish in the file, English beside it. */
+/** Checks that every visible text of a model exists in both languages: Spanish in the model file, English in a separate file. */
 @Timeout(20)
 class ModelLanguageTest {
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What a JVM in another zone has written means the same moment afterwards. */
+/** Tests that timestamps written by a JVM in another time zone still mean the same instant afterwards. */
 class MomentsInUtcTest {
 
     private static final ZoneId BOGOTA = ZoneId.of("America/Bogota");

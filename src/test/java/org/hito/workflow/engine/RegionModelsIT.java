@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
 
-/** What a region draws itself goes before what comes with Hito, is held to the method, and is never lost. */
+/** Tests that a region's own models override the bundled ones, are validated against the method, and are never lost. */
 class RegionModelsIT extends ReleaseTestBase {
 
     private static final Path REGION = Path.of("src/test/resources/region");

@@ -12,7 +12,7 @@ import org.camunda.bpm.engine.runtime.ProcessInstance;
 import org.camunda.bpm.model.bpmn.Bpmn;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 
-/** Called models, each of one task that is answered with a fact. */
+/** Stubs for called process models. Each has a single task, which a test completes with a result. */
 public final class StandIns {
 
     private StandIns() {}

@@ -4,7 +4,10 @@ import org.camunda.bpm.engine.test.mock.Mocks;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** Stand-ins hold for the whole thread and every engine on it; the application's tests that follow must not meet them. */
+/**
+ * Removes the stubs after a test class. They apply to every engine on the thread, so later application tests would otherwise
+ * use them.
+ */
 public final class StandInsForgotten implements AfterAllCallback {
 
     @Override

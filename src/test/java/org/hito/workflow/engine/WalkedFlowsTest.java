@@ -10,7 +10,7 @@ import org.hito.workflow.engine.Processes.Visits;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Which way a token went, out of when elements were entered and left. */
+/** Tests how the sequence flows that a token took are derived from the times at which elements were entered and left. */
 class WalkedFlowsTest {
 
     @Test

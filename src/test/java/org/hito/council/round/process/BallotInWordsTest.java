@@ -19,7 +19,7 @@ import org.hito.platform.CommunityCalendar;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.support.StaticMessageSource;
 
-/** What stands at each answer of a ballot. */
+/** Tests the label of each option on a ballot. */
 class BallotInWordsTest {
 
     private static final String FILE = "/forms/council/vote-on-milestone.form";

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The parent model alone: phases and council are stand-ins of one task each. */
+/** Tests the lifecycle model alone. The phases and the council are stubs with one task each. */
 @Deployment(resources = "bpmn/creation/initiative-lifecycle.bpmn")
 @ExtendWith(StandInsForgotten.class)
 class InitiativeLifecycleModelTest {

@@ -18,7 +18,7 @@ import org.camunda.bpm.engine.runtime.ProcessInstance;
 import org.camunda.bpm.engine.task.Task;
 import org.hito.workflow.engine.ModelEngine;
 
-/** Plays one run of a phase model: which round it is, what the check says, which steps the director reopens. */
+/** Drives one run of a phase model: its round, the result of its check, and the steps that the director reopens. */
 final class PhasePlay {
 
     private final String process;

@@ -29,7 +29,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.MockMvc;
 import tools.jackson.databind.JsonNode;
 
-/** Whoever closes an initiative says what becomes of each open thing, and from then on the page of that thing says it. */
+/** Checks that closing an initiative requires a decision on each open item, which that item's page then shows. */
 @HitoTest
 class CloseInOrderTest {
 

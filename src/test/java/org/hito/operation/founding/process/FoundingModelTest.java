@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Each thing that was designed goes its own way to the real one. */
+/** Checks that the founding model creates each designed body or post on its own path. */
 @Deployment(resources = "bpmn/operation/founding.bpmn")
 @ExtendWith(StandInsForgotten.class)
 class FoundingModelTest {

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A year alone: council and advisers are stand-ins. */
+/** Tests the operating year's model alone. The council and advisers are stubs. */
 @Deployment(resources = "bpmn/operation/operating-year.bpmn")
 @ExtendWith(StandInsForgotten.class)
 class OperatingYearModelTest {

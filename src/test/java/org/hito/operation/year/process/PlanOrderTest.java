@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.json.JsonMapper;
 
-/** An action begins after the days on which those that it waits for end. */
+/** Checks that an action starts only after the actions that it depends on have ended. */
 class PlanOrderTest {
 
     @ParameterizedTest

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** Reports, reviews and plans say for which time they are, while they wait and long after. */
+/** Checks that the tasks for reports, reviews and plans name their period, both while open and long after. */
 @HitoTest
 class TasksOfYearTest {
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A gate alone: council and advisers are stand-ins. */
+/** Tests the gate model alone. The council and advisers are stubs. */
 @Deployment(resources = "bpmn/project/project-gate.bpmn")
 @ExtendWith(StandInsForgotten.class)
 class ProjectGateModelTest {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The parent model alone: each stage is a stand-in of one task that ends with the outcome of its gate. */
+/** Tests the parent model alone. Each stage is a stub with one task that ends with the outcome of its gate. */
 @Deployment(resources = "bpmn/project/project-gating.bpmn")
 @ExtendWith(StandInsForgotten.class)
 class ProjectGatingModelTest {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A stage alone: the gate at its end is a stand-in. */
+/** Tests the stage model alone. The gate at its end is a stub. */
 @Deployment(resources = "bpmn/project/project-stage.bpmn")
 @ExtendWith(StandInsForgotten.class)
 class ProjectStageModelTest {

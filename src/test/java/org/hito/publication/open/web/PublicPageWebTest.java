@@ -27,7 +27,7 @@ import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Nothing is public before somebody else has approved it, and nothing stays public longer than it should. */
+/** Checks that a page is public only after another person has approved it, and no longer than it should be. */
 @HitoTest
 class PublicPageWebTest {
 
