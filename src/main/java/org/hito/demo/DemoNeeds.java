@@ -3,7 +3,7 @@ package org.hito.demo;
 import java.time.LocalDate;
 import java.util.UUID;
 import java.util.function.Predicate;
-import org.hito.firms.abroad.RecordMarketStep;
+import org.hito.firms.market.RecordMarketStep;
 import org.hito.firms.need.AnswerNeed;
 import org.hito.firms.need.Need;
 import org.hito.firms.need.Needs;

@@ -7,7 +7,7 @@ import java.time.LocalDate;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.council.ahead.RoundsClosing;
+import org.hito.council.upcoming.RoundsClosing;
 import org.hito.council.round.Round;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.WorkingDays;

@@ -3,7 +3,7 @@
         allowedDependencies = {
             "annulment :: batch",
             "command",
-            "creation :: arrival",
+            "creation :: importing",
             "dashboard :: status",
             "finance :: *",
             "form",

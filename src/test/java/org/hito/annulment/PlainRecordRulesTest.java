@@ -8,7 +8,7 @@ import java.util.UUID;
 import org.hito.audit.RecordCheck;
 import org.hito.creation.phase.CreationScene;
 import org.hito.finance.MoneyScene;
-import org.hito.firms.encounter.EventSample;
+import org.hito.firms.event.EventSample;
 import org.hito.testing.HitoTest;
 import org.hito.workflow.engine.Processes;
 import org.junit.jupiter.api.AfterEach;

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import org.hito.audit.Comparison.Row;
-import org.hito.audit.word.EntryWords;
+import org.hito.audit.search.EntryWords;
 import org.hito.testing.DemoTest;
 import org.hito.testing.Depth;
 import org.hito.testing.TestPostgres;

@@ -20,7 +20,7 @@ import java.util.UUID;
 import java.util.function.IntConsumer;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
-import org.hito.assurance.desk.DecisionSample;
+import org.hito.assurance.search.DecisionSample;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Checkpoints;
 import org.hito.council.decision.Decision;

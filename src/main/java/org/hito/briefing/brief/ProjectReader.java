@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.hito.briefing.brief.Brief.Line;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemKind;
-import org.hito.project.paper.ProjectView;
+import org.hito.project.document.ProjectView;
 import org.hito.project.register.ProjectAccess;
 import org.hito.project.register.ProjectSheet;
 import org.hito.project.register.ProjectSheets;

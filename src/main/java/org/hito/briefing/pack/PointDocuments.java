@@ -28,7 +28,7 @@ import org.hito.platform.Ids;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.ProblemException;
-import org.hito.project.paper.ReadSheet;
+import org.hito.project.document.ReadSheet;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 import tools.jackson.core.JacksonException;

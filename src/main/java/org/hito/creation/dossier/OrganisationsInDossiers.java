@@ -3,7 +3,7 @@ package org.hito.creation.dossier;
 import java.util.List;
 import java.util.UUID;
 import org.hito.annulment.DependentRecords.Dependent;
-import org.hito.organisation.mistake.OrganisationUses;
+import org.hito.organisation.correction.OrganisationUses;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.jdbc.core.simple.JdbcClient;

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.workflow.engine.DeployedForms.DeployedForm;
-import org.hito.workflow.known.GivenAnswers;
+import org.hito.workflow.prefill.GivenAnswers;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;

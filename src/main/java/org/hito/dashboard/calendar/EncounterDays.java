@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hito.dashboard.calendar.Dated.Kind;
-import org.hito.firms.encounter.Encounter;
-import org.hito.firms.encounter.EncounterStatus;
-import org.hito.firms.encounter.Encounters;
+import org.hito.firms.event.Encounter;
+import org.hito.firms.event.EncounterStatus;
+import org.hito.firms.event.Encounters;
 import org.springframework.stereotype.Component;
 
 /** Loads one calendar entry for each day of the firm events that the current user helps to organise. */

@@ -2,7 +2,7 @@ package org.hito.dashboard.report;
 
 import java.util.List;
 import org.hito.council.decision.Decision;
-import org.hito.dashboard.cockpit.Cockpit;
+import org.hito.dashboard.timeline.Cockpit;
 import org.hito.dashboard.report.PendingDecisions.PendingDecision;
 import org.hito.operation.year.RunningYear;
 import org.hito.organisation.register.RegisteredActor;

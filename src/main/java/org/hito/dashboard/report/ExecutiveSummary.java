@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.dashboard.cockpit.Cockpit;
+import org.hito.dashboard.timeline.Cockpit;
 import org.hito.dashboard.report.PendingDecisions.PendingDecision;
 import org.hito.dashboard.status.Health.Money;
 import org.hito.dashboard.status.Level;

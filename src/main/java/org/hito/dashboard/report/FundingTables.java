@@ -7,7 +7,7 @@ import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import org.hito.dashboard.cockpit.Cockpit;
+import org.hito.dashboard.timeline.Cockpit;
 import org.hito.dashboard.status.Health.Money;
 import org.springframework.stereotype.Component;
 

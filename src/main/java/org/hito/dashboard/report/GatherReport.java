@@ -12,7 +12,7 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.record.KnownDifferences;
 import org.hito.council.decision.Decision;
 import org.hito.council.decision.DecisionRegister;
-import org.hito.dashboard.cockpit.Cockpit;
+import org.hito.dashboard.timeline.Cockpit;
 import org.hito.dashboard.report.PendingDecisions.PendingDecision;
 import org.hito.finance.totals.FundingPeriods;
 import org.hito.initiative.InitiativeList;

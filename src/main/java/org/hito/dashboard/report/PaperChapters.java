@@ -8,7 +8,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.dashboard.PlanMoved;
-import org.hito.dashboard.cockpit.Cockpit;
+import org.hito.dashboard.timeline.Cockpit;
 import org.hito.dashboard.report.PaperPart.Block;
 import org.hito.dashboard.report.PaperPart.Chart;
 import org.hito.dashboard.report.PaperPart.Quote;

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.council.item.ItemTitles;
 import org.hito.council.round.UndecidedItems;
-import org.hito.dashboard.cockpit.Cockpit;
+import org.hito.dashboard.timeline.Cockpit;
 import org.hito.initiative.InitiativeList;
 import org.hito.platform.CommunityCalendar;
 import org.hito.project.register.ProjectList;

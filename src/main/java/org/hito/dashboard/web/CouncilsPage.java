@@ -1,7 +1,7 @@
 package org.hito.dashboard.web;
 
 import java.util.List;
-import org.hito.council.ahead.SessionSchedule;
+import org.hito.council.upcoming.SessionSchedule;
 import org.hito.council.body.Bodies;
 import org.hito.council.decision.DecisionFilter;
 import org.hito.council.decision.DecisionRegister;

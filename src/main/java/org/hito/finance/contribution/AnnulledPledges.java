@@ -9,7 +9,7 @@ import org.hito.audit.Comparison;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.initiative.TeamAccess;
-import org.hito.organisation.mistake.AnnulledUses;
+import org.hito.organisation.correction.AnnulledUses;
 import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;

@@ -17,7 +17,7 @@ import org.hito.finance.ledger.LedgerEntry;
 import org.hito.finance.period.DirectorNotices;
 import org.hito.finance.period.MoneyChanges;
 import org.hito.initiative.TeamAccess;
-import org.hito.organisation.mistake.FormerContributors;
+import org.hito.organisation.correction.FormerContributors;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;

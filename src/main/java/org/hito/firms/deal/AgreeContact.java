@@ -4,7 +4,7 @@ import java.time.Clock;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.command.CommandRoute;
-import org.hito.firms.encounter.Encounter;
+import org.hito.firms.event.Encounter;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.CommandForm;

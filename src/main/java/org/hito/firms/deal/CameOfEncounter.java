@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.firms.encounter.ProofOfEncounter;
+import org.hito.firms.event.ProofOfEncounter;
 import org.hito.firms.need.Need;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;

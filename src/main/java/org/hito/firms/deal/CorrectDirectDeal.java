@@ -9,7 +9,7 @@ import org.hito.command.Edit;
 import org.hito.command.Irreversible;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
-import org.hito.firms.encounter.Encounters;
+import org.hito.firms.event.Encounters;
 import org.hito.form.FormOption;
 import org.hito.initiative.TeamAccess;
 import org.hito.organisation.enrolment.Participation;

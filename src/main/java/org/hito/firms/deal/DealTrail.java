@@ -5,7 +5,7 @@ import java.util.Map;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
-import org.hito.firms.encounter.Encounter;
+import org.hito.firms.event.Encounter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

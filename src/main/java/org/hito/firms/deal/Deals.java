@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.hito.firms.encounter.Encounters;
+import org.hito.firms.event.Encounters;
 import org.hito.initiative.InitiativeAccess;
 import org.springframework.stereotype.Component;
 

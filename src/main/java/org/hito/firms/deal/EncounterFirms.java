@@ -2,10 +2,10 @@ package org.hito.firms.deal;
 
 import java.util.List;
 import java.util.UUID;
-import org.hito.firms.encounter.Encounter;
-import org.hito.firms.encounter.EncounterStatus;
-import org.hito.firms.encounter.Encounters;
-import org.hito.firms.encounter.Guest;
+import org.hito.firms.event.Encounter;
+import org.hito.firms.event.EncounterStatus;
+import org.hito.firms.event.Encounters;
+import org.hito.firms.event.Guest;
 import org.hito.firms.need.Need;
 import org.hito.form.FieldError;
 import org.hito.form.FormOption;

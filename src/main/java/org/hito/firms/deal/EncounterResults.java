@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.UUID;
-import org.hito.firms.encounter.Encounter;
-import org.hito.firms.encounter.Encounters;
-import org.hito.firms.encounter.Guest;
+import org.hito.firms.event.Encounter;
+import org.hito.firms.event.Encounters;
+import org.hito.firms.event.Guest;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

@@ -2,9 +2,9 @@ package org.hito.firms.deal;
 
 import java.util.List;
 import java.util.UUID;
-import org.hito.firms.encounter.Encounter;
-import org.hito.firms.encounter.Encounters;
-import org.hito.firms.encounter.GuestAnswer;
+import org.hito.firms.event.Encounter;
+import org.hito.firms.event.Encounters;
+import org.hito.firms.event.GuestAnswer;
 import org.hito.firms.question.AskFirm;
 import org.hito.firms.question.Asked;
 import org.hito.initiative.OpenAtEnd;

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
-import org.hito.creation.arrival.BringInInitiativeStart;
+import org.hito.creation.importing.BringInInitiativeStart;
 import org.hito.finance.accounting.AccountingField;
 import org.hito.form.FieldType;
 import org.hito.form.FormField;

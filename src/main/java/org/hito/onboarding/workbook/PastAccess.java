@@ -2,10 +2,10 @@ package org.hito.onboarding.workbook;
 
 import java.util.UUID;
 import org.hito.annulment.batch.ImportKind;
-import org.hito.creation.arrival.ArrivalRegister;
-import org.hito.creation.arrival.NotBroughtIn;
-import org.hito.creation.arrival.PastImport;
-import org.hito.creation.arrival.PastImports;
+import org.hito.creation.importing.ArrivalRegister;
+import org.hito.creation.importing.NotBroughtIn;
+import org.hito.creation.importing.PastImport;
+import org.hito.creation.importing.PastImports;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.TeamAccess;

@@ -24,7 +24,7 @@ import org.hito.form.FieldError;
 import org.hito.organisation.contact.Consent;
 import org.hito.organisation.contact.ConsentWay;
 import org.hito.organisation.contact.ContactPurpose;
-import org.hito.organisation.mistake.ImportedOrganisations;
+import org.hito.organisation.correction.ImportedOrganisations;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.Organisations;
 import org.hito.organisation.register.RegisterBatch;

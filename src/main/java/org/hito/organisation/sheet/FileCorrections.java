@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import org.hito.annulment.batch.ImportBatches;
 import org.hito.annulment.batch.ImportItem;
-import org.hito.organisation.mistake.ImportedOrganisations;
+import org.hito.organisation.correction.ImportedOrganisations;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.RegisterBatch;
 import org.hito.platform.PageOf;

@@ -13,7 +13,7 @@ import org.hito.annulment.batch.ImportItem;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.organisation.enrolment.ListEnrolment;
-import org.hito.organisation.mistake.ImportedOrganisations;
+import org.hito.organisation.correction.ImportedOrganisations;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.RegisterActorForm;
 import org.hito.organisation.register.RegisterBatch;

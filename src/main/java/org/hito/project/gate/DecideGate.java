@@ -15,7 +15,7 @@ import org.hito.project.assessment.Assessments;
 import org.hito.project.assessment.GateDecision;
 import org.hito.project.assessment.GateDecisions;
 import org.hito.project.money.ProjectFunding;
-import org.hito.project.paper.PromisedBaselines;
+import org.hito.project.document.PromisedBaselines;
 import org.hito.project.register.Gate;
 import org.hito.project.register.GateDeciders;
 import org.hito.project.register.GateOutcome;

@@ -3,7 +3,7 @@ package org.hito.project.register;
 import java.util.List;
 import java.util.UUID;
 import org.hito.annulment.DependentRecords.Dependent;
-import org.hito.organisation.mistake.OrganisationUses;
+import org.hito.organisation.correction.OrganisationUses;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 

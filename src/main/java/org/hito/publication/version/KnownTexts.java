@@ -7,7 +7,7 @@ import java.util.UUID;
 import org.hito.initiative.Initiative;
 import org.hito.operation.year.VisibleYears;
 import org.hito.operation.year.Year;
-import org.hito.workflow.known.GivenAnswers;
+import org.hito.workflow.prefill.GivenAnswers;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;

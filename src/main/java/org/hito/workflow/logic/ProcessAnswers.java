@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.repository.ProcessDefinition;
-import org.hito.workflow.known.GivenAnswers;
+import org.hito.workflow.prefill.GivenAnswers;
 import org.hito.workflow.region.ConnectedModel;
 import org.hito.workflow.region.MemberCondition;
 import org.hito.workflow.region.OwnVariables;

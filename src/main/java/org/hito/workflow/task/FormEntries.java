@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.hito.platform.ReadOnce;
 import org.hito.workflow.engine.DeployedForms.DeployedForm;
-import org.hito.workflow.known.GivenAnswers;
+import org.hito.workflow.prefill.GivenAnswers;
 import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;

@@ -18,7 +18,7 @@ import org.hito.form.FormOutcome;
 import org.hito.form.FormSchema;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
-import org.hito.workflow.known.FilesGivenOnce;
+import org.hito.workflow.prefill.FilesGivenOnce;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;

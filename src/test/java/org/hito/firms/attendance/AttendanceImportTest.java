@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.hito.finance.MoneyScene;
-import org.hito.firms.encounter.EventSample;
+import org.hito.firms.event.EventSample;
 import org.hito.organisation.sheet.ListScene;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.BeforeEach;

@@ -1,6 +1,6 @@
 package org.hito.assurance.proof.web;
 
-import org.hito.assurance.desk.DecisionSample;
+import org.hito.assurance.search.DecisionSample;
 import org.springframework.web.util.UriComponentsBuilder;
 
 /** Builds the URLs of a sample's proof. A sample has no id, so they contain its criteria. */

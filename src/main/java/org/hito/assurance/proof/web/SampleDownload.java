@@ -4,7 +4,7 @@ import io.swagger.v3.oas.annotations.Operation;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.time.LocalDate;
-import org.hito.assurance.desk.AskedSample;
+import org.hito.assurance.search.AskedSample;
 import org.hito.assurance.proof.ProofOfSample;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.web.ExpensiveExport;

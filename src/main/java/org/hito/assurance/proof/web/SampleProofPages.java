@@ -1,7 +1,7 @@
 package org.hito.assurance.proof.web;
 
-import org.hito.assurance.desk.AskedSample;
-import org.hito.assurance.desk.DecisionSample;
+import org.hito.assurance.search.AskedSample;
+import org.hito.assurance.search.DecisionSample;
 import org.hito.assurance.proof.ProofOfSample;
 import org.hito.command.NotACommand;
 import org.hito.platform.CommunityCalendar;

@@ -1,7 +1,7 @@
 package org.hito.council.overview.web;
 
 import java.util.UUID;
-import org.hito.council.ahead.SessionSchedule;
+import org.hito.council.upcoming.SessionSchedule;
 import org.hito.council.body.Bodies;
 import org.hito.council.minutes.MinutesList;
 import org.hito.council.minutes.web.MinutesViews;

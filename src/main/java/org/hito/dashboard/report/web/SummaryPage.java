@@ -6,7 +6,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.hito.dashboard.cockpit.Cockpit;
+import org.hito.dashboard.timeline.Cockpit;
 import org.hito.dashboard.goal.GoalReport;
 import org.hito.dashboard.report.GatherReport;
 import org.hito.dashboard.report.IndicatorFigures;

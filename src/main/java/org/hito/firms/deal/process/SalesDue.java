@@ -3,8 +3,8 @@ package org.hito.firms.deal.process;
 import java.util.Date;
 import java.util.UUID;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
-import org.hito.firms.encounter.Encounters;
-import org.hito.firms.encounter.FollowUp;
+import org.hito.firms.event.Encounters;
+import org.hito.firms.event.FollowUp;
 import org.hito.workflow.engine.ModelBean;
 import org.springframework.stereotype.Component;
 

@@ -1,9 +1,9 @@
 package org.hito.firms.deal.web;
 
 import io.swagger.v3.oas.annotations.Operation;
-import org.hito.firms.encounter.EncounterChange;
-import org.hito.firms.encounter.EncounterChanges;
-import org.hito.firms.encounter.Encounters;
+import org.hito.firms.event.EncounterChange;
+import org.hito.firms.event.EncounterChanges;
+import org.hito.firms.event.Encounters;
 import org.hito.platform.PageOf;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;

@@ -5,7 +5,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.List;
 import org.hito.command.NotACommand;
-import org.hito.creation.arrival.BringInInitiativeStart;
+import org.hito.creation.importing.BringInInitiativeStart;
 import org.hito.onboarding.workbook.ArrivalTemplate;
 import org.hito.onboarding.workbook.InitiativeImporter;
 import org.hito.onboarding.workbook.ReadSheets;

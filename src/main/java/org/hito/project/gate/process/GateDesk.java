@@ -12,7 +12,7 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentActor;
 import org.hito.project.gate.DecideGate;
 import org.hito.project.gate.DecideGate.Verdict;
-import org.hito.project.paper.GateFindings;
+import org.hito.project.document.GateFindings;
 import org.hito.project.register.GateOutcome;
 import org.hito.project.register.Projects;
 import org.hito.project.register.Turn;

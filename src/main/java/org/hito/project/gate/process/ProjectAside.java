@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.hito.project.assessment.GateDecisions;
-import org.hito.project.paper.ProjectWords;
+import org.hito.project.document.ProjectWords;
 import org.hito.project.register.GateDeciders;
 import org.hito.project.register.GateRule;
 import org.hito.project.register.Project;

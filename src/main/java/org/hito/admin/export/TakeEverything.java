@@ -1,0 +1,214 @@
+package org.hito.admin.export;
+
+import jakarta.annotation.PreDestroy;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicReference;
+import org.hito.audit.AuditStream;
+import org.hito.audit.Trail;
+import org.hito.audit.TrailEntry;
+import org.hito.identity.People;
+import org.hito.identity.Role;
+import org.hito.identity.erasure.DataErased;
+import org.hito.identity.erasure.StandingErasures;
+import org.hito.platform.NotFound;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.event.TransactionalEventListener;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/**
+ * Exports all of the community's data for an administrator, and logs each export in the audit log. For the page, the file is
+ * prepared first, one at a time, and is available for an hour.
+ */
+@Component
+public class TakeEverything {
+
+    private static final Logger LOG = LoggerFactory.getLogger(TakeEverything.class);
+    private static final Duration KEPT = Duration.ofHours(1);
+
+    public enum State {
+        MAKING,
+        MADE,
+        FAILED,
+        /** A person's data were erased after the export began. */
+        OUTDATED
+    }
+
+    /**
+     * @param size in bytes, once the file is complete
+     * @param erased the number of the last erasure that the export reflects
+     */
+    public record Prepared(State state, int percent, long size, Instant since, @Nullable Path file, long erased) {
+
+        static Prepared without(State state, int percent, Instant since) {
+            return new Prepared(state, percent, 0, since, null, 0);
+        }
+    }
+
+    private final AtomicReference<@Nullable Prepared> prepared = new AtomicReference<>();
+    private final StandingErasures erasures;
+    private final WriteTakeout write;
+    private final People people;
+    private final Trail trail;
+    private final TransactionTemplate transaction;
+    private final Clock clock;
+    private final ExecutorService writer = Executors.newSingleThreadExecutor(work -> {
+        Thread thread = new Thread(work, "takeout");
+        thread.setDaemon(true);
+        return thread;
+    });
+
+    TakeEverything(
+            WriteTakeout write,
+            StandingErasures erasures,
+            People people,
+            Trail trail,
+            TransactionTemplate transaction,
+            Clock clock) {
+        this.erasures = erasures;
+        this.write = write;
+        this.people = people;
+        this.trail = trail;
+        this.transaction = transaction;
+        this.clock = clock;
+    }
+
+    /** Returns the export that is ready or in progress. */
+    public Optional<Prepared> prepared() {
+        people.require(Role.ADMINISTRATOR);
+        Prepared there = prepared.get();
+        if (there != null
+                && there.state() != State.MAKING
+                && there.since().isBefore(clock.instant().minus(KEPT))) {
+            drop(there);
+            return Optional.empty();
+        }
+        if (there != null && there.state() == State.MADE) {
+            outdateIfErased(there);
+        }
+        return Optional.ofNullable(prepared.get());
+    }
+
+    /** Starts preparing an export, unless one is in progress. */
+    public void prepare() {
+        people.require(Role.ADMINISTRATOR);
+        Prepared before = prepared.get();
+        Prepared making = Prepared.without(State.MAKING, 0, clock.instant());
+        if (before != null && before.state() == State.MAKING || !prepared.compareAndSet(before, making)) {
+            return;
+        }
+        if (before != null) {
+            delete(before);
+        }
+        record("community.export-prepared");
+        writer.execute(this::write);
+    }
+
+    private void write() {
+        Prepared made = written();
+        prepared.set(made);
+        if (made.state() == State.MADE) {
+            outdateIfErased(made);
+        }
+    }
+
+    /** Another instance may have erased data. */
+    private void outdateIfErased(Prepared there) {
+        if (erasures.last() != there.erased()) {
+            outdate(there);
+        }
+    }
+
+    /** An export prepared earlier still contains the erased data. */
+    @TransactionalEventListener
+    void outdate(DataErased erased) {
+        Prepared there = prepared.get();
+        if (there != null) {
+            outdate(there);
+        }
+    }
+
+    private void outdate(Prepared there) {
+        if (there.state() == State.MADE
+                && prepared.compareAndSet(there, Prepared.without(State.OUTDATED, 0, there.since()))) {
+            delete(there);
+        }
+    }
+
+    private Prepared written() {
+        Instant since = clock.instant();
+        try {
+            long erased = erasures.last();
+            Path file = Files.createTempFile("hito-all", ".zip");
+            file.toFile().deleteOnExit();
+            try (OutputStream out = Files.newOutputStream(file)) {
+                write.to(out, percent -> prepared.set(Prepared.without(State.MAKING, percent, since)));
+            } catch (IOException | RuntimeException half) {
+                Files.deleteIfExists(file);
+                throw half;
+            }
+            return new Prepared(State.MADE, 100, Files.size(file), clock.instant(), file, erased);
+        } catch (IOException | RuntimeException failed) {
+            LOG.error("What the community has could not be written", failed);
+            return Prepared.without(State.FAILED, 0, since);
+        }
+    }
+
+    /** The file that was prepared. */
+    public Path file() {
+        Path file = prepared().map(Prepared::file).orElseThrow(() -> new NotFound("problem.export-not-prepared"));
+        record("community.exported");
+        return file;
+    }
+
+    /** Checks the permission for a streamed export, and logs the export before the first byte is sent. */
+    public void begin() {
+        people.require(Role.ADMINISTRATOR);
+        record("community.exported");
+    }
+
+    /** Streams the export. */
+    public void to(OutputStream out) throws IOException {
+        write.to(out, percent -> {});
+    }
+
+    private void record(String event) {
+        transaction.executeWithoutResult(status -> trail.record(TrailEntry.of(AuditStream.SYSTEM, event)));
+    }
+
+    private void drop(Prepared there) {
+        if (prepared.compareAndSet(there, null)) {
+            delete(there);
+        }
+    }
+
+    private static void delete(Prepared there) {
+        if (there.file() != null) {
+            try {
+                Files.deleteIfExists(there.file());
+            } catch (IOException stays) {
+                LOG.warn("{} stays until the application ends", there.file(), stays);
+            }
+        }
+    }
+
+    @PreDestroy
+    void stop() {
+        writer.shutdownNow();
+        Prepared there = prepared.get();
+        if (there != null) {
+            delete(there);
+        }
+    }
+}

@@ -1,0 +1,38 @@
+package org.hito.admin.export.web;
+
+import io.swagger.v3.oas.annotations.Operation;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import org.hito.admin.export.TakeEverything;
+import org.hito.platform.web.ExpensiveExport;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/** The REST endpoint that streams the export of all of the community's data. */
+@RestController
+class TakeoutApi {
+
+    private static final String ZIP = "application/zip";
+
+    private final TakeEverything everything;
+
+    TakeoutApi(TakeEverything everything) {
+        this.everything = everything;
+    }
+
+    @GetMapping(path = "/api/community/export.zip", produces = ZIP)
+    @ExpensiveExport
+    @Operation(
+            summary = "Export all of the community's data as JSON, CSV and files",
+            description = "For administrators.")
+    void take(HttpServletResponse response) throws IOException {
+        everything.begin();
+        zip(response);
+        everything.to(response.getOutputStream());
+    }
+
+    static void zip(HttpServletResponse response) {
+        response.setContentType(ZIP);
+        response.setHeader("Content-Disposition", "attachment; filename=\"hito.zip\"");
+    }
+}

@@ -1,5 +1,0 @@
-/** The page and the REST endpoint for the data export. */
-@NullMarked
-package org.hito.admin.takeout.web;
-
-import org.jspecify.annotations.NullMarked;

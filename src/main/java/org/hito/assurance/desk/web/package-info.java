@@ -1,5 +1,0 @@
-/** The pages, downloads and REST endpoints of the auditor's search and samples. */
-@NullMarked
-package org.hito.assurance.desk.web;
-
-import org.jspecify.annotations.NullMarked;

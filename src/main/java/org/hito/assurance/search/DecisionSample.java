@@ -1,0 +1,68 @@
+package org.hito.assurance.search;
+
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.hito.council.decision.Decision;
+import org.hito.council.decision.DecisionRegister;
+import org.hito.history.TrailDesk;
+import org.hito.platform.BadInput;
+import org.hito.platform.Sha256;
+import org.springframework.stereotype.Component;
+
+/**
+ * Draws a reproducible sample of decisions for an audit. Decisions are sorted by the SHA-256 of {@code seed:id} and the
+ * first ones are taken, so the same seed gives the same sample.
+ */
+@Component
+public class DecisionSample {
+
+    public static final int MOST = 100;
+
+    /**
+     * @param size the maximum number of decisions to draw
+     * @param to the last day, inclusive
+     */
+    public record Asked(String seed, int size, LocalDate from, LocalDate to) {}
+
+    /** @param among the total number of decisions in the period */
+    public record Drawn(List<Decision> decisions, int among) {}
+
+    private final TrailDesk desk;
+    private final DecisionRegister register;
+
+    DecisionSample(TrailDesk desk, DecisionRegister register) {
+        this.desk = desk;
+        this.register = register;
+    }
+
+    /** Throws unless the user is an auditor and the size is valid. */
+    public void mayDraw(Asked asked) {
+        desk.mustAudit();
+        if (asked.size < 1 || asked.size > MOST) {
+            throw new BadInput("problem.bad-limit", MOST);
+        }
+    }
+
+    public Drawn draw(Asked asked) {
+        mayDraw(asked);
+        List<UUID> all = register.decided(asked.from, asked.to);
+        List<UUID> first = all.stream()
+                .map(it -> Map.entry(place(asked.seed, it), it))
+                .sorted(Map.Entry.comparingByKey())
+                .limit(asked.size)
+                .map(Map.Entry::getValue)
+                .toList();
+        return new Drawn(
+                register.all(first).stream()
+                        .sorted(Comparator.comparingInt(it -> first.indexOf(it.id())))
+                        .toList(),
+                all.size());
+    }
+
+    private static String place(String seed, UUID decision) {
+        return Sha256.hex(seed + ":" + decision);
+    }
+}

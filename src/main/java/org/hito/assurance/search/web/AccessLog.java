@@ -1,0 +1,120 @@
+package org.hito.assurance.search.web;
+
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import org.hito.audit.ReadingTrail;
+import org.hito.audit.ReadingTrail.Export;
+import org.hito.identity.People;
+import org.hito.identity.Role;
+import org.hito.platform.Actor;
+import org.hito.platform.CurrentActor;
+import org.hito.platform.web.Paths;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.ContentDisposition;
+import org.springframework.http.HttpHeaders;
+import org.springframework.stereotype.Component;
+import org.springframework.util.StringUtils;
+import org.springframework.web.servlet.HandlerMapping;
+
+/** Decides what a response adds to the audit log: every download by a signed-in user, and everything else that an auditor reads. */
+@Component
+class AccessLog {
+
+    /** An open page polls for its fragments every few seconds. */
+    private static final Duration SAME_FRAGMENT = Duration.ofMinutes(10);
+
+    /** Responses that show no records. */
+    private static final Pattern DECORATION = Pattern.compile("^(image/|font/|text/css|\\w+/javascript)");
+
+    /** The formats of documents that a browser may open without a file name. */
+    private static final Map<String, String> DOCUMENTS =
+            Map.of("application/pdf", "pdf", "application/zip", "zip", "text/csv", "csv");
+
+    private static final Pattern TOKEN = Pattern.compile("(?<=^token=|&token=)[^&]*");
+    private static final String HIDDEN = "…";
+
+    private record Fragment(UUID reader, String address) {}
+
+    private final Map<Fragment, Instant> loggedFragments = new ConcurrentHashMap<>();
+
+    private final ReadingTrail trail;
+    private final CurrentActor currentActor;
+    private final People people;
+    private final Clock clock;
+
+    AccessLog(ReadingTrail trail, CurrentActor currentActor, People people, Clock clock) {
+        this.trail = trail;
+        this.currentActor = currentActor;
+        this.people = people;
+        this.clock = clock;
+    }
+
+    /** Called when the status and the headers are set, and the body is not yet written. */
+    void responding(HttpServletRequest request, HttpServletResponse response) {
+        if (response.getStatus() >= HttpServletResponse.SC_MULTIPLE_CHOICES
+                || request.getMethod().equals("HEAD")
+                || currentActor.get().kind() != Actor.Kind.PERSON) {
+            return;
+        }
+        String type = Objects.requireNonNullElse(response.getContentType(), "").replaceFirst(";.*", "");
+        String disposition = response.getHeader(HttpHeaders.CONTENT_DISPOSITION);
+        String file = disposition == null ? null : fileName(disposition);
+        Optional<Export> described = trail.describedExport(request);
+        if (described.isPresent() || file != null || DOCUMENTS.containsKey(type)) {
+            trail.logExport(described.orElseGet(() -> new Export(address(request), format(file, type))), file);
+        } else if (request.getMethod().equals("GET")
+                && !DECORATION.matcher(type).find()
+                && people.current().has(Role.AUDITOR)) {
+            read(request);
+        }
+    }
+
+    private void read(HttpServletRequest request) {
+        String address = address(request);
+        if (request.getHeader("HX-Request") == null || request.getHeader("HX-Boosted") != null) {
+            trail.logRead(address);
+            return;
+        }
+        Instant now = clock.instant();
+        loggedFragments.values().removeIf(it -> it.plus(SAME_FRAGMENT).isBefore(now));
+        Fragment fragment = new Fragment(currentActor.person(), address);
+        if (!loggedFragments.containsKey(fragment)) {
+            trail.logRead(address);
+            loggedFragments.put(fragment, now);
+        }
+    }
+
+    /** Null for the name that Spring gives to any response whose path has an unknown extension. */
+    private static @Nullable String fileName(String disposition) {
+        if (disposition.equals("inline;filename=f.txt")) {
+            return null;
+        }
+        return Objects.requireNonNullElse(ContentDisposition.parse(disposition).getFilename(), "");
+    }
+
+    private static String format(@Nullable String file, String type) {
+        String extension = StringUtils.getFilenameExtension(file);
+        return extension == null ? DOCUMENTS.getOrDefault(type, type) : extension.toLowerCase(Locale.ROOT);
+    }
+
+    /** Without the secret of a personal link, which would let the readers of the log use that link. */
+    private static String address(HttpServletRequest request) {
+        String path = Paths.asked(request);
+        if (request.getAttribute(HandlerMapping.URI_TEMPLATE_VARIABLES_ATTRIBUTE) instanceof Map<?, ?> variables
+                && variables.get("secret") instanceof String secret) {
+            path = path.replace(secret, HIDDEN);
+        }
+        String query = request.getQueryString();
+        return query == null ? path : path + "?" + TOKEN.matcher(query).replaceAll(HIDDEN);
+    }
+}

@@ -1,0 +1,70 @@
+package org.hito.assurance.search.web;
+
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Schema;
+import java.time.LocalDate;
+import java.time.OffsetDateTime;
+import java.util.List;
+import java.util.UUID;
+import org.hito.assurance.search.AskedSample;
+import org.hito.assurance.search.DecisionSample;
+import org.hito.council.rule.Outcome;
+import org.hito.platform.CommunityCalendar;
+import org.jspecify.annotations.Nullable;
+import org.springframework.format.annotation.DateTimeFormat;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.ResponseBody;
+
+/** The page and the REST endpoint for a seeded sample of decisions. */
+@Controller
+class SamplePages {
+
+    @Schema(name = "DecisionSample")
+    record SampleJson(String seed, LocalDate from, LocalDate to, int among, List<SampledJson> items) {}
+
+    @Schema(name = "SampledDecision")
+    record SampledJson(UUID id, String title, Outcome outcome, OffsetDateTime decidedAt) {}
+
+    private final DecisionSample sample;
+    private final CommunityCalendar calendar;
+
+    SamplePages(DecisionSample sample, CommunityCalendar calendar) {
+        this.sample = sample;
+        this.calendar = calendar;
+    }
+
+    @GetMapping("/audit/sample")
+    String sample(AskedSample named, Model model) {
+        DecisionSample.Asked asked = named.asked(calendar);
+        sample.mayDraw(asked);
+        model.addAttribute("asked", asked);
+        model.addAttribute("most", DecisionSample.MOST);
+        model.addAttribute("drawn", asked.seed().isEmpty() ? null : sample.draw(asked));
+        return "portfolio/audit-sample";
+    }
+
+    @GetMapping("/api/audit/sample")
+    @ResponseBody
+    @Operation(
+            summary = "Draw a reproducible sample of decisions",
+            description = "The sample contains the decisions with the lowest SHA-256 of `seed:id`.")
+    SampleJson drawn(
+            @RequestParam String seed,
+            @RequestParam(required = false) @Nullable Integer size,
+            @RequestParam(required = false) @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate from,
+            @RequestParam(required = false) @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate to) {
+        DecisionSample.Asked asked = new AskedSample(seed, size, from, to).asked(calendar);
+        DecisionSample.Drawn drawn = sample.draw(asked);
+        return new SampleJson(
+                asked.seed(),
+                asked.from(),
+                asked.to(),
+                drawn.among(),
+                drawn.decisions().stream()
+                        .map(it -> new SampledJson(it.id(), it.title(), it.outcome(), calendar.at(it.decidedAt())))
+                        .toList());
+    }
+}

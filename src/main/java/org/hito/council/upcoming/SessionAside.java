@@ -1,0 +1,24 @@
+package org.hito.council.upcoming;
+
+import java.util.List;
+import java.util.Optional;
+import org.hito.workflow.task.TaskAside;
+import org.hito.workflow.task.TaskFacts;
+import org.springframework.stereotype.Component;
+
+/** Sends the user from a session's tasks to the session's page, where they are done. */
+@Component
+class SessionAside implements TaskAside {
+
+    @Override
+    public List<Section> beside(TaskFacts task) {
+        return List.of();
+    }
+
+    @Override
+    public Optional<String> elsewhere(TaskFacts task) {
+        return task.process().equals("council-session")
+                ? Optional.of("/sessions/" + task.businessKey())
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,76 @@
+package org.hito.council.upcoming;
+
+import java.sql.Timestamp;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import org.hito.council.session.SessionList;
+import org.hito.council.session.SessionStatus;
+import org.hito.initiative.Team;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.Rows;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/**
+ * When and where councils meet. A team sees this for the council that decides on its initiative, even though it may not open
+ * the session itself.
+ */
+@Component
+public class SessionSchedule {
+
+    private static final int LIMIT = 10;
+
+    private static final String SESSIONS =
+            """
+            SELECT s.id, s.body, b.name AS council, s.planned, s.place, s.status, coalesce(%1$s, false) AS readable
+            FROM council_session s JOIN council_body b ON b.id = s.body
+            WHERE s.status <> 'CANCELLED' AND (%1$s OR EXISTS (
+              SELECT 1 FROM initiative_view i JOIN %2$s t ON t.initiative = i.id AND t.person = :person
+              WHERE i.body = s.body AND i.status <> 'CLOSED' OFFSET 0))
+            """
+                    .formatted(SessionList.SEEN, Team.TODAY);
+
+    /** @param readable whether the current user may open the session's page */
+    public record Entry(
+            UUID id,
+            UUID body,
+            String council,
+            Instant planned,
+            String place,
+            SessionStatus status,
+            boolean readable) {}
+
+    private final JdbcClient jdbc;
+    private final SessionList sessions;
+    private final CommunityCalendar calendar;
+
+    SessionSchedule(JdbcClient jdbc, SessionList sessions, CommunityCalendar calendar) {
+        this.jdbc = jdbc;
+        this.sessions = sessions;
+        this.calendar = calendar;
+    }
+
+    /** The next sessions of all councils, earliest first. */
+    public List<Entry> upcoming() {
+        return select("(s.status = 'OPEN' OR s.status = 'CONVENED' AND s.planned >= :today) ORDER BY s.planned, s.id")
+                .param("today", Timestamp.from(calendar.startOf(calendar.today())))
+                .query(Rows.of(Entry.class))
+                .list();
+    }
+
+    /** Of a council's latest sessions, those that the current user may not open. */
+    public List<Entry> restricted(UUID body) {
+        return select("s.body = :body ORDER BY s.planned DESC, s.id DESC")
+                .param("body", body)
+                .query(Rows.of(Entry.class))
+                .list()
+                .stream()
+                .filter(entry -> !entry.readable())
+                .toList();
+    }
+
+    private JdbcClient.StatementSpec select(String conditionAndOrder) {
+        return sessions.bind(jdbc.sql(SESSIONS + " AND " + conditionAndOrder + " LIMIT " + LIMIT));
+    }
+}

@@ -1,0 +1,81 @@
+package org.hito.council.upcoming;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.hito.command.Commands;
+import org.hito.council.body.Bodies;
+import org.hito.council.item.ItemTitles;
+import org.hito.council.round.CloseRound;
+import org.hito.council.round.Round;
+import org.hito.council.round.RoundList;
+import org.hito.council.round.RoundStandings;
+import org.hito.platform.CurrentActor;
+import org.hito.workflow.task.AwaitedAct;
+import org.hito.workflow.task.AwaitedActs;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/**
+ * Alerts the chair to an open round that has lost too many seats to reach its quorum. Once the chair closes it, it is called
+ * again with the current seats.
+ */
+@Component
+class VotesWithoutQuorum implements AwaitedActs {
+
+    /** The limit is Hito's own choice: more rounds than a council has open at a time. */
+    private static final String OPEN =
+            """
+            SELECT r.id FROM council_round r JOIN council_item i ON i.id = r.item
+            WHERE r.status = 'OPEN' AND NOT r.in_session AND i.body = ANY (?) ORDER BY r.deadline, r.id LIMIT 20
+            """;
+
+    private final JdbcClient jdbc;
+    private final Bodies bodies;
+    private final RoundList rounds;
+    private final RoundStandings standings;
+    private final ItemTitles titles;
+    private final CurrentActor actor;
+    private final Commands commands;
+
+    VotesWithoutQuorum(
+            JdbcClient jdbc,
+            Bodies bodies,
+            RoundList rounds,
+            RoundStandings standings,
+            ItemTitles titles,
+            CurrentActor actor,
+            Commands commands) {
+        this.jdbc = jdbc;
+        this.bodies = bodies;
+        this.rounds = rounds;
+        this.standings = standings;
+        this.titles = titles;
+        this.actor = actor;
+        this.commands = commands;
+    }
+
+    @Override
+    public List<AwaitedAct> mine() {
+        Set<UUID> chaired = bodies.chairedBy(actor.person());
+        return chaired.isEmpty()
+                ? List.of()
+                : rounds
+                        .all(jdbc.sql(OPEN)
+                                .param(chaired.toArray(UUID[]::new))
+                                .query(UUID.class)
+                                .list())
+                        .stream()
+                        .filter(it -> it.quorumIsOutOfReach() && mayClose(it))
+                        .map(it -> new AwaitedAct(
+                                "council.round.without-quorum.awaited",
+                                Map.of("title", titles.say(it.item().title())),
+                                "/rounds/" + it.id()))
+                        .toList();
+    }
+
+    private boolean mayClose(Round round) {
+        return commands.permits(CloseRound.class, standings.context(round));
+    }
+}

@@ -1,8 +1,0 @@
-package org.hito.creation.arrival;
-
-import java.util.List;
-import org.hito.initiative.Phase;
-import org.jspecify.annotations.Nullable;
-
-/** The form that attaches the minutes of a milestone decided before the import. */
-public record RecordMinutesForm(Phase milestone, String decidedBy, String minutes, @Nullable List<String> files) {}

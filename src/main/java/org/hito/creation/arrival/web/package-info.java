@@ -1,5 +1,0 @@
-/** The page and REST endpoint for the earlier history of an imported initiative. */
-@NullMarked
-package org.hito.creation.arrival.web;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,74 @@
+package org.hito.creation.importing;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.hito.audit.AuditStream;
+import org.hito.audit.Trail;
+import org.hito.audit.TrailEntry;
+import org.hito.initiative.Phase;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Stores corrections to the history of an imported initiative, and logs the previous values. */
+@Component
+class ArrivalCorrections {
+
+    private final ArrivalRegister arrivals;
+    private final Trail trail;
+
+    ArrivalCorrections(ArrivalRegister arrivals, Trail trail) {
+        this.arrivals = arrivals;
+        this.trail = trail;
+    }
+
+    /**
+     * @param launched the previously recorded launch date, or null if it is recorded with its phase
+     * @return whether anything changed
+     */
+    boolean record(UUID id, List<PassedMilestone> before, CorrectArrivalForm form, @Nullable LocalDate launched) {
+        Map<Phase, PassedMilestone> said =
+                before.stream().collect(Collectors.toMap(PassedMilestone::phase, Function.identity()));
+        boolean changed = false;
+        for (PassedMilestone now : form.passed()) {
+            PassedMilestone was = said.remove(now.phase());
+            if (was == null || !now.day().equals(was.day()) || !now.decidedBy().equals(was.decidedBy())) {
+                arrivals.correct(id, now.phase(), now.day(), now.decidedBy());
+                trail.record(was == null ? now.entry(id) : corrected(id, was, now, form.grounds()));
+                changed = true;
+            }
+        }
+        for (PassedMilestone open : said.values()) {
+            trail.record(entry(id, "initiative.earlier-milestone-open", open)
+                    .with("decided", open.day().toString())
+                    .with("decidedBy", open.decidedBy())
+                    .with("grounds", form.grounds()));
+            changed = true;
+        }
+        if (launched != null && form.launchedOn() != null && !form.launchedOn().equals(launched)) {
+            trail.record(TrailEntry.of(AuditStream.initiative(id), "initiative.earlier-launch-corrected")
+                    .with("was", launched.toString())
+                    .with("launchedOn", form.launchedOn().toString())
+                    .with("grounds", form.grounds()));
+            changed = true;
+        }
+        return changed;
+    }
+
+    private static TrailEntry corrected(UUID id, PassedMilestone was, PassedMilestone now, String grounds) {
+        return entry(id, "initiative.earlier-milestone-corrected", now)
+                .with("was", was.day().toString())
+                .with("wasDecidedBy", was.decidedBy())
+                .with("decided", now.day().toString())
+                .with("decidedBy", now.decidedBy())
+                .with("grounds", grounds);
+    }
+
+    private static TrailEntry entry(UUID id, String event, PassedMilestone it) {
+        return TrailEntry.of(AuditStream.initiative(id), event)
+                .with("milestone", it.phase().milestone());
+    }
+}

@@ -1,0 +1,73 @@
+package org.hito.creation.importing;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.hito.audit.AuditStream;
+import org.hito.audit.Trail;
+import org.hito.audit.TrailEntry;
+import org.hito.council.item.ItemKind;
+import org.hito.council.item.Successions;
+import org.hito.council.round.RoundClosed;
+import org.hito.council.rule.Outcome;
+import org.hito.initiative.Initiatives;
+import org.hito.initiative.TeamRole;
+import org.hito.workflow.task.Notices;
+import org.springframework.context.event.EventListener;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/** Records whether the council confirmed an imported initiative. Its work continues either way. */
+@Component
+class ArrivalDecided {
+
+    private final ArrivalRegister arrivals;
+    private final Successions successions;
+    private final Initiatives initiatives;
+    private final Notices notices;
+    private final Trail trail;
+
+    ArrivalDecided(
+            ArrivalRegister arrivals, Successions successions, Initiatives initiatives, Notices notices, Trail trail) {
+        this.arrivals = arrivals;
+        this.successions = successions;
+        this.initiatives = initiatives;
+        this.notices = notices;
+        this.trail = trail;
+    }
+
+    @EventListener
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void on(RoundClosed event) {
+        if (event.kind() == ItemKind.STRATEGIC) {
+            arrivals.ofItem(event.item()).or(() -> again(event.item())).ifPresent(it -> decide(it, event.outcome()));
+        }
+    }
+
+    /** Finds the import if the chair put the same matter to the vote again. */
+    private Optional<Arrival> again(UUID item) {
+        return Optional.ofNullable(successions.of(List.of(item)).earlier().get(item))
+                .flatMap(it -> arrivals.ofItem(it.item()))
+                .map(it -> {
+                    arrivals.asked(it.initiative(), item);
+                    return it;
+                });
+    }
+
+    private void decide(Arrival arrival, Outcome outcome) {
+        boolean confirmed = outcome == Outcome.APPROVED || outcome == Outcome.APPROVED_WITH_CONDITIONS;
+        Arrival.Confirmation now = confirmed ? Arrival.Confirmation.CONFIRMED : Arrival.Confirmation.REFUSED;
+        arrivals.settled(arrival.initiative(), now);
+        UUID id = arrival.initiative();
+        String event = "initiative.arrival-" + now.name().toLowerCase(Locale.ROOT);
+        trail.record(TrailEntry.of(AuditStream.initiative(id), event));
+        notices.put(
+                List.of(Notices.key(TeamRole.DIRECTOR.modelName(), id)),
+                event,
+                Map.of("name", initiatives.get(id).name(), "path", "/initiatives/" + id + "/arrival"),
+                id);
+    }
+}

@@ -1,0 +1,85 @@
+package org.hito.creation.importing;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import org.hito.annulment.batch.ImportApproval;
+import org.hito.annulment.batch.ImportBatch;
+import org.hito.council.round.RoundsOfInitiative;
+import org.hito.initiative.Initiatives;
+import org.hito.platform.CurrentActor;
+import org.hito.platform.StateMoved;
+import org.springframework.stereotype.Component;
+
+/** Only the council annuls a workbook that it has confirmed. Annulling any other withdraws its open vote. */
+@Component
+class ConfirmedImports implements ImportApproval {
+
+    /** While such a record of an annulled import stays, its earlier decision still needs the council's confirmation. */
+    private static final Set<String> DECIDED_TYPES = Set.of("project", "annual-plan", "indicator");
+
+    private final PastImports imports;
+    private final ArrivalRegister arrivals;
+    private final ImportQuestions questions;
+    private final AskToConfirm ask;
+    private final RoundsOfInitiative rounds;
+    private final Initiatives initiatives;
+    private final CurrentActor actor;
+
+    ConfirmedImports(
+            PastImports imports,
+            ArrivalRegister arrivals,
+            ImportQuestions questions,
+            AskToConfirm ask,
+            RoundsOfInitiative rounds,
+            Initiatives initiatives,
+            CurrentActor actor) {
+        this.imports = imports;
+        this.arrivals = arrivals;
+        this.questions = questions;
+        this.ask = ask;
+        this.rounds = rounds;
+        this.initiatives = initiatives;
+        this.actor = actor;
+    }
+
+    @Override
+    public boolean isNeeded(ImportBatch batch) {
+        return imports.find(batch.id())
+                .filter(it -> it.confirmation() == Arrival.Confirmation.CONFIRMED)
+                .isPresent();
+    }
+
+    @Override
+    public UUID ask(ImportBatch batch, String grounds) {
+        PastImport past = imports.find(batch.id()).orElseThrow();
+        if (past.annulmentItem() != null) {
+            throw StateMoved.slip("problem.past-annulment-asked");
+        }
+        UUID item = questions.askToAnnul(initiatives.get(past.initiative()), past, grounds);
+        imports.annulmentAsked(batch.id(), item, grounds, actor.person());
+        return item;
+    }
+
+    @Override
+    public void annulled(ImportBatch batch, String grounds, Set<String> keptTypes) {
+        PastImport past = imports.find(batch.id()).orElse(null);
+        if (past == null || (past.isPending() && !Collections.disjoint(keptTypes, DECIDED_TYPES))) {
+            return;
+        }
+        imports.delete(batch.id());
+        UUID item = past.item();
+        if (item == null || !rounds.canBeTakenBack(item)) {
+            return;
+        }
+        // The same vote may also be about the arrival or other workbooks. It is opened again without this one.
+        rounds.takeBack(item, grounds);
+        List<PastImport> others = imports.ofItem(item);
+        if (arrivals.ofItem(item).isPresent()) {
+            ask.ask(past.initiative());
+        } else if (!others.isEmpty()) {
+            questions.askToConfirm(initiatives.get(past.initiative()), others);
+        }
+    }
+}

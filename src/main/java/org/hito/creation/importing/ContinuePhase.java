@@ -1,0 +1,175 @@
+package org.hito.creation.importing;
+
+import java.time.Clock;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import org.hito.audit.AuditStream;
+import org.hito.audit.Trail;
+import org.hito.audit.TrailEntry;
+import org.hito.command.CommandRoute;
+import org.hito.creation.phase.PhaseModels;
+import org.hito.form.FieldError;
+import org.hito.form.FormOption;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.Initiatives;
+import org.hito.initiative.Phase;
+import org.hito.initiative.TeamRole;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.CurrentActor;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+import org.hito.workflow.migration.StepSkips;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormEntries;
+import org.hito.workflow.task.FormInput;
+import org.hito.workflow.task.FormPrefill;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Continues an imported initiative's phase at the step that it has really reached. The existing study goes into the dossier
+ * in place of the forms of the finished steps. Checks, consultations and steps that a chamber has added are never skipped.
+ */
+@CommandRoute(
+        name = "attach-study",
+        summary = "Attach an existing study in place of the finished steps of a phase",
+        page = "/initiatives/{id}/arrival/study",
+        operation = "arrival_attachStudy",
+        notice = "creation.arrival.study.done",
+        back = "/initiatives/{id}")
+@CommandForm(title = "creation.arrival.study", lead = "creation.arrival.study.lead")
+public class ContinuePhase implements FormCommand<ArrivalSubject, Arrival> {
+
+    static final String EVENT = "initiative.study-attached";
+
+    private static final String LAST_STEP = "lastStep";
+
+    private static final Set<String> STUDY_STEPS = Set.of(
+            "UserTask_FormulateHypothesis",
+            "UserTask_AssessEnvironment",
+            "UserTask_IdentifyActors",
+            "UserTask_ConveneActors",
+            "UserTask_BenchmarkExperiences",
+            "UserTask_RecordCommitments",
+            "UserTask_DescribeBackground",
+            "UserTask_CharacteriseCluster",
+            "UserTask_IdentifyMarkets",
+            "UserTask_IdentifyCriticalActivities",
+            "UserTask_ValidateActivity",
+            "Gateway_ActivityValidated",
+            "UserTask_MapCluster",
+            "UserTask_DefineVision",
+            "UserTask_WriteNarrative",
+            "UserTask_AssessInstitutions",
+            "UserTask_SecureResources",
+            "UserTask_DesignOrganisation",
+            "UserTask_DefineGovernance",
+            "UserTask_AlignInterests",
+            "UserTask_PlanActions",
+            "UserTask_PromoteInitiative",
+            "UserTask_PrioritiseActivities",
+            "UserTask_ScheduleActivities",
+            "UserTask_PlanCommunication",
+            "UserTask_LinkBeneficiaries");
+
+    record Study(String lastStep, String study, LocalDate finishedOn, List<String> files) {}
+
+    private final InitiativeAccess access;
+    private final Initiatives initiatives;
+    private final StepSkips skips;
+    private final FormEntries entries;
+    private final CommunityCalendar calendar;
+    private final CurrentActor actor;
+    private final Clock clock;
+    private final Trail trail;
+    private final MessageSource texts;
+
+    ContinuePhase(
+            InitiativeAccess access,
+            Initiatives initiatives,
+            StepSkips skips,
+            FormEntries entries,
+            CommunityCalendar calendar,
+            CurrentActor actor,
+            Clock clock,
+            Trail trail,
+            MessageSource texts) {
+        this.access = access;
+        this.initiatives = initiatives;
+        this.skips = skips;
+        this.entries = entries;
+        this.calendar = calendar;
+        this.actor = actor;
+        this.clock = clock;
+        this.trail = trail;
+        this.texts = texts;
+    }
+
+    @Override
+    public Permission permission(ArrivalSubject subject) {
+        return access.permission(subject.initiative(), TeamRole.DIRECTOR)
+                .unless(subject.recorded() == null, NotBroughtIn::new)
+                .and(subject.initiative().status().work());
+    }
+
+    @Override
+    public Permission precondition(ArrivalSubject subject) {
+        Initiative initiative = subject.initiative();
+        boolean attached = entries.newest(initiative.id(), "attach-study").isPresent();
+        return Permission.granted()
+                .unless(attached || steps(subject).isEmpty(), () -> new StateMoved("problem.arrival-no-steps"));
+    }
+
+    /** Empty once the milestone of that phase has been submitted. */
+    private List<StepSkips.SkippableStep> steps(ArrivalSubject subject) {
+        Phase phase = subject.arrival().phase();
+        return phase == null || subject.initiative().milestone(phase).round() > 0
+                ? List.of()
+                : skips.ahead(
+                        PhaseModels.process(phase), subject.initiative().id().toString(), STUDY_STEPS);
+    }
+
+    @Override
+    public FormPrefill prefill(ArrivalSubject subject) {
+        return new FormPrefill(
+                null,
+                Map.of(
+                        "steps",
+                        steps(subject).stream()
+                                .map(it -> new FormOption(it.element(), it.name()))
+                                .toList()));
+    }
+
+    @Override
+    public Arrival execute(ArrivalSubject subject, FormInput input) {
+        Arrival arrival = subject.arrival();
+        UUID id = initiatives.change(arrival.initiative(), it -> it).id();
+        LocalDate arrivedOn = calendar.dayOf(arrival.broughtAt());
+        Study study =
+                input.validate(Study.class, answers -> answers
+                        .day("finishedOn")
+                        .filter(arrivedOn::isBefore)
+                        .map(it -> FieldError.notAfter("finishedOn", arrivedOn))
+                        .stream()
+                        .toList());
+        String process = PhaseModels.process(Objects.requireNonNull(arrival.phase()));
+        ObjectNode shown = input.data().deepCopy();
+        shown.remove(LAST_STEP);
+        entries.bring(id, process, input.form().form(), shown, actor.person(), clock.instant());
+        trail.record(TrailEntry.of(AuditStream.initiative(id), EVENT)
+                .with("study", study.study())
+                .with("day", study.finishedOn().toString())
+                .evidence(input.evidence()));
+        String grounds = texts.getMessage(
+                "creation.arrival.study.waiver", new Object[] {study.study()}, LocaleContextHolder.getLocale());
+        skips.skip(id, process, STUDY_STEPS, study.lastStep(), grounds);
+        return arrival;
+    }
+}

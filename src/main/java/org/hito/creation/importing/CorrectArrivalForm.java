@@ -1,0 +1,68 @@
+package org.hito.creation.importing;
+
+import java.time.LocalDate;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.Phase;
+import org.jspecify.annotations.Nullable;
+
+/** The form that corrects the phase and past milestones of an imported initiative. */
+record CorrectArrivalForm(
+        Standing phase,
+        @Nullable LocalDate decidedM1,
+        @Nullable String decidedByM1,
+        @Nullable LocalDate decidedM2,
+        @Nullable String decidedByM2,
+        @Nullable LocalDate decidedM3,
+        @Nullable String decidedByM3,
+        @Nullable LocalDate launchedOn,
+        @Nullable LocalDate decidedM4,
+        @Nullable String decidedByM4,
+        @Nullable LocalDate plannedM1,
+        @Nullable LocalDate plannedM2,
+        @Nullable LocalDate plannedM3,
+        @Nullable LocalDate plannedM4,
+        String grounds) {
+
+    /** The milestones that were decided before the import, in order; their minutes are stored separately. */
+    List<PassedMilestone> passed() {
+        Map<Phase, PassedMilestone> passed = new LinkedHashMap<>();
+        add(passed, Phase.MOBILISATION, decidedM1, decidedByM1);
+        add(passed, Phase.STRATEGY, decidedM2, decidedByM2);
+        add(passed, Phase.STRUCTURING, decidedM3, decidedByM3);
+        add(passed, Phase.IMPLEMENTATION, decidedM4, decidedByM4);
+        return List.copyOf(passed.values());
+    }
+
+    private static void add(
+            Map<Phase, PassedMilestone> passed, Phase phase, @Nullable LocalDate day, @Nullable String by) {
+        if (day != null) {
+            passed.put(
+                    phase,
+                    new PassedMilestone(phase, day, Objects.requireNonNull(by).strip(), null, List.of()));
+        }
+    }
+
+    /** One date per milestone, in order: from this form, or else as planned. */
+    List<LocalDate> days(Initiative initiative) {
+        return Stream.of(Phase.values())
+                .map(phase -> switch (phase) {
+                    case MOBILISATION -> first(decidedM1, plannedM1, initiative, phase);
+                    case STRATEGY -> first(decidedM2, plannedM2, initiative, phase);
+                    case STRUCTURING -> first(decidedM3, plannedM3, initiative, phase);
+                    case IMPLEMENTATION -> first(decidedM4, plannedM4, initiative, phase);
+                })
+                .toList();
+    }
+
+    private static LocalDate first(
+            @Nullable LocalDate decided, @Nullable LocalDate planned, Initiative initiative, Phase phase) {
+        return decided != null
+                ? decided
+                : planned != null ? planned : initiative.milestone(phase).planned();
+    }
+}

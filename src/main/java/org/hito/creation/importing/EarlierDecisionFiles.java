@@ -1,0 +1,32 @@
+package org.hito.creation.importing;
+
+import java.sql.Timestamp;
+import java.time.Instant;
+import org.hito.document.DocumentView;
+import org.hito.document.FrozenFiles;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** The minutes of decisions that were taken before Hito. They are frozen once the council is asked to confirm them. */
+@Component
+class EarlierDecisionFiles implements FrozenFiles {
+
+    private final JdbcClient jdbc;
+
+    EarlierDecisionFiles(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    @Override
+    public boolean contain(DocumentView document, Instant until) {
+        return jdbc.sql(
+                        """
+                        SELECT EXISTS (SELECT 1 FROM creation_arrival_milestone m JOIN creation_arrival a USING (initiative)
+                          JOIN council_item_view i ON i.id = a.item
+                          WHERE a.initiative = ? AND ? = ANY (m.files) AND i.submitted_at <= ?)
+                        """)
+                .params(document.initiative(), document.id().toString(), Timestamp.from(until))
+                .query(Boolean.class)
+                .single();
+    }
+}

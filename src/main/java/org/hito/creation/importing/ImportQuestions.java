@@ -1,0 +1,108 @@
+package org.hito.creation.importing;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.hito.audit.AuditStream;
+import org.hito.audit.Trail;
+import org.hito.audit.TrailEntry;
+import org.hito.council.item.ComposedLines;
+import org.hito.council.item.ComposedTitles;
+import org.hito.council.item.ItemKind;
+import org.hito.council.item.Question;
+import org.hito.council.round.PutToVote;
+import org.hito.initiative.Initiative;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+
+/** Writes the matters that ask the council about imported workbooks, and opens their votes. */
+@Component
+class ImportQuestions implements ComposedTitles {
+
+    static final String ASKED = "initiative.past-confirmation-asked";
+    static final String ANNULMENT_ASKED = "initiative.past-annulment-asked";
+
+    private static final String CONFIRM = "creation.past.item.title";
+    private static final String ANNUL = "creation.past.annulment.title";
+    private static final String LEAD = "creation.past.item.lead";
+    private static final String REQUEST = "creation.past.item.request";
+    private static final String ANNULMENT_REQUEST = "creation.past.annulment.request";
+
+    private final PastImports imports;
+    private final PutToVote council;
+    private final Trail trail;
+    private final MessageSource texts;
+
+    ImportQuestions(PastImports imports, PutToVote council, Trail trail, MessageSource texts) {
+        this.imports = imports;
+        this.council = council;
+        this.trail = trail;
+        this.texts = texts;
+    }
+
+    /** The part of a question that lists the decisions of these imports. Empty if they brought none. */
+    List<String> describe(List<PastImport> all) {
+        List<String> decisions = all.stream()
+                .flatMap(it -> it.summary().lines())
+                .map(it -> "• " + it)
+                .toList();
+        return decisions.isEmpty()
+                ? List.of()
+                : Stream.of(List.of(say(LEAD)), decisions, List.of(say(REQUEST)))
+                        .flatMap(List::stream)
+                        .toList();
+    }
+
+    /** Opens a vote on these imports alone. */
+    void askToConfirm(Initiative initiative, List<PastImport> all) {
+        UUID item = ask(initiative, CONFIRM, describe(all), ASKED);
+        all.forEach(it -> imports.update(it, Arrival.Confirmation.ASKED, item));
+    }
+
+    UUID askToAnnul(Initiative initiative, PastImport past, String grounds) {
+        return ask(
+                initiative,
+                ANNUL,
+                Stream.concat(
+                                Stream.of(say(ANNULMENT_REQUEST, grounds)),
+                                past.summary().lines().map(it -> "• " + it))
+                        .toList(),
+                ANNULMENT_ASKED);
+    }
+
+    private UUID ask(Initiative initiative, String title, List<String> lines, String event) {
+        UUID item = council.execute(new Question(
+                Objects.requireNonNull(initiative.body()),
+                ItemKind.STRATEGIC,
+                initiative.id(),
+                null,
+                1,
+                say(title) + " " + initiative.name(),
+                String.join("\n", lines),
+                List.of(),
+                List.of(),
+                initiative.directing()));
+        trail.record(
+                TrailEntry.of(AuditStream.initiative(initiative.id()), event).with("item", item.toString()));
+        return item;
+    }
+
+    @Override
+    public List<String> beginnings(Locale language) {
+        return Stream.of(CONFIRM, ANNUL)
+                .map(it -> texts.getMessage(it, null, language) + " ")
+                .toList();
+    }
+
+    @Override
+    public List<String> lines(Locale language) {
+        return ComposedLines.of(texts, language, LEAD, REQUEST, ANNULMENT_REQUEST);
+    }
+
+    private String say(String key, Object... arguments) {
+        return texts.getMessage(key, arguments, LocaleContextHolder.getLocale());
+    }
+}

@@ -1,0 +1,31 @@
+package org.hito.creation.importing;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.UUID;
+import org.hito.audit.AuditStream;
+import org.hito.audit.TrailEntry;
+import org.hito.initiative.Phase;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A milestone that was decided before the initiative was imported.
+ *
+ * @param decidedBy who decided it, as free text
+ * @param minutes a reference to its minutes, or null
+ * @param files ids of documents
+ */
+public record PassedMilestone(
+        Phase phase, LocalDate day, String decidedBy, @Nullable String minutes, List<String> files) {
+
+    /** Returns its audit entry for the imported initiative. */
+    TrailEntry entry(UUID initiative) {
+        return TrailEntry.of(AuditStream.initiative(initiative), "initiative.milestone-brought-in")
+                .with("milestone", phase.milestone())
+                .with("phase", phase.name())
+                .with("decided", day.toString())
+                .with("decidedBy", decidedBy)
+                .with("minutes", minutes == null ? "" : minutes)
+                .with("broughtIn", true);
+    }
+}

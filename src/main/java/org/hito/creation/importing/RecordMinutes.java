@@ -1,0 +1,117 @@
+package org.hito.creation.importing;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.hito.audit.AuditStream;
+import org.hito.audit.Trail;
+import org.hito.audit.TrailEntry;
+import org.hito.command.CommandRoute;
+import org.hito.form.FormOption;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.TeamRole;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
+import org.hito.workflow.task.FormPrefill;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Adds the minutes of a milestone that was decided before the import. Files that were added earlier remain. */
+@CommandRoute(
+        name = "record-minutes",
+        summary = "Add minutes and their files to a milestone that was decided elsewhere",
+        page = "/initiatives/{id}/arrival/minutes",
+        operation = "arrival_minutes",
+        notice = "creation.arrival.minutes.done")
+@CommandForm(title = "creation.arrival.minutes", lead = "creation.arrival.minutes.lead")
+public class RecordMinutes implements FormCommand<ArrivalSubject, PassedMilestone> {
+
+    private final ArrivalRegister arrivals;
+    private final InitiativeAccess access;
+    private final Trail trail;
+    private final MessageSource texts;
+    private final JsonMapper json;
+
+    RecordMinutes(
+            ArrivalRegister arrivals, InitiativeAccess access, Trail trail, MessageSource texts, JsonMapper json) {
+        this.arrivals = arrivals;
+        this.access = access;
+        this.trail = trail;
+        this.texts = texts;
+        this.json = json;
+    }
+
+    @Override
+    public Permission permission(ArrivalSubject subject) {
+        Arrival arrival = subject.recorded();
+        return access.permission(subject.initiative(), TeamRole.DIRECTOR)
+                .unless(arrival == null, NotBroughtIn::new)
+                .unless(
+                        arrival != null && arrival.passed().isEmpty(),
+                        () -> new StateMoved("problem.arrival-nothing-passed"));
+    }
+
+    @Override
+    public FormPrefill prefill(ArrivalSubject subject) {
+        List<PassedMilestone> passed = subject.arrival().passed();
+        ObjectNode data = json.createObjectNode();
+        passed.stream()
+                .filter(it -> it.files().isEmpty())
+                .findFirst()
+                .or(() -> passed.stream().findFirst())
+                .ifPresent(it -> {
+                    data.put("milestone", it.phase().name()).put("decidedBy", it.decidedBy());
+                    if (it.minutes() != null) {
+                        data.put("minutes", it.minutes());
+                    }
+                });
+        return new FormPrefill(
+                data,
+                Map.of(
+                        "passed",
+                        passed.stream()
+                                .map(it -> new FormOption(
+                                        it.phase().name(),
+                                        text(
+                                                "creation.milestone",
+                                                it.phase().number(),
+                                                text("creation.milestone." + it.phase()))))
+                                .toList()));
+    }
+
+    @Override
+    public PassedMilestone execute(ArrivalSubject subject, FormInput input) {
+        UUID id = subject.initiative().id();
+        RecordMinutesForm form = input.validate(RecordMinutesForm.class);
+        PassedMilestone before = subject.arrival().passed().stream()
+                .filter(it -> it.phase() == form.milestone())
+                .findFirst()
+                .orElseThrow(NotBroughtIn::new);
+        Set<String> files = new LinkedHashSet<>(before.files());
+        files.addAll(form.files() == null ? List.of() : form.files());
+        PassedMilestone after = new PassedMilestone(
+                before.phase(),
+                before.day(),
+                form.decidedBy().strip(),
+                form.minutes().strip(),
+                List.copyOf(files));
+        arrivals.tell(id, after);
+        trail.record(TrailEntry.of(AuditStream.initiative(id), "initiative.earlier-minutes")
+                .with("milestone", after.phase().milestone())
+                .with("decidedBy", after.decidedBy())
+                .with("minutes", after.minutes())
+                .with("evidence", input.evidence()));
+        return after;
+    }
+
+    private String text(String key, Object... arguments) {
+        return texts.getMessage(key, arguments, LocaleContextHolder.getLocale());
+    }
+}

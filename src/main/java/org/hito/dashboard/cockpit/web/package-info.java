@@ -1,3 +1,0 @@
-/** The pages and REST endpoints of the timeline. */
-@org.jspecify.annotations.NullMarked
-package org.hito.dashboard.cockpit.web;

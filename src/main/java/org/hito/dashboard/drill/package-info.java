@@ -1,5 +1,0 @@
-/** Simulates what an initiative would lose if an institution left it (the "drill"). Read-only. */
-@NullMarked
-package org.hito.dashboard.drill;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The page and the REST endpoint of the departure simulation. */
-@NullMarked
-package org.hito.dashboard.drill.web;
-
-import org.jspecify.annotations.NullMarked;

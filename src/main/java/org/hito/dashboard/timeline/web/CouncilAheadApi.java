@@ -1,0 +1,100 @@
+package org.hito.dashboard.timeline.web;
+
+import io.swagger.v3.oas.annotations.Operation;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.hito.dashboard.timeline.Coming;
+import org.hito.dashboard.timeline.CouncilAhead;
+import org.hito.dashboard.timeline.CouncilAhead.Council;
+import org.hito.dashboard.timeline.CouncilAhead.Matter;
+import org.hito.dashboard.timeline.web.PortfolioApi.NamedJson;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/** The REST endpoint that lists the matters ready for each council's next session, and what the others still lack. */
+@RestController
+class CouncilAheadApi {
+
+    /**
+     * @param item the id for {@code POST /api/items/{id}/propose}
+     * @param proposedBy who proposed it for the next agenda, or null
+     * @param may the actions now open to the user: propose, withdraw
+     */
+    record MatterJson(
+            UUID item,
+            String title,
+            NamedJson initiative,
+            Instant submittedAt,
+            @Nullable String proposedBy,
+            List<String> may) {}
+
+    /** @param papers the documents that the step requires */
+    record LackJson(String what, List<String> papers) {}
+
+    /** @param lacks the missing steps; empty if the matter only has to be submitted */
+    record ComingJson(
+            Coming.Kind kind, String name, NamedJson initiative, @Nullable LocalDate due, List<LackJson> lacks) {}
+
+    /**
+     * @param next the time of the next session, or null if none is convened
+     * @param agenda the matters on that session's agenda
+     * @param waiting the matters that could be added to the agenda
+     */
+    record CouncilAheadJson(
+            UUID id,
+            String name,
+            @Nullable Instant next,
+            List<MatterJson> agenda,
+            List<MatterJson> waiting,
+            List<ComingJson> coming) {}
+
+    private final CouncilAhead ahead;
+
+    CouncilAheadApi(CouncilAhead ahead) {
+        this.ahead = ahead;
+    }
+
+    @GetMapping("/api/portfolio/councils")
+    @Operation(summary = "List the ready and upcoming council items of your initiatives")
+    List<CouncilAheadJson> councils() {
+        return ahead.mine().stream().map(CouncilAheadApi::json).toList();
+    }
+
+    private static CouncilAheadJson json(Council it) {
+        return new CouncilAheadJson(
+                it.id(),
+                it.name(),
+                it.next() == null ? null : it.next().planned(),
+                it.agenda().stream().map(CouncilAheadApi::json).toList(),
+                it.waiting().stream().map(CouncilAheadApi::json).toList(),
+                it.coming().stream().map(CouncilAheadApi::json).toList());
+    }
+
+    private static MatterJson json(Matter it) {
+        return new MatterJson(
+                it.item().id(),
+                it.item().title(),
+                new NamedJson(it.initiative(), it.initiativeName()),
+                it.item().submittedAt(),
+                it.proposal() == null ? null : it.proposal().name(),
+                Stream.of(it.mayPropose() ? "propose" : null, it.mayWithdraw() ? "withdraw" : null)
+                        .filter(Objects::nonNull)
+                        .toList());
+    }
+
+    private static ComingJson json(Coming it) {
+        return new ComingJson(
+                it.kind(),
+                it.name(),
+                new NamedJson(it.initiative(), it.initiativeName()),
+                it.due(),
+                it.lacks().stream()
+                        .map(lack -> new LackJson(lack.what(), lack.papers()))
+                        .toList());
+    }
+}

@@ -1,0 +1,133 @@
+package org.hito.dashboard.timeline.web;
+
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Schema;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.UUID;
+import org.hito.dashboard.PlanMoved;
+import org.hito.dashboard.timeline.Cockpit;
+import org.hito.dashboard.timeline.Cockpit.Line;
+import org.hito.dashboard.timeline.Stations.Station;
+import org.hito.dashboard.status.Health;
+import org.hito.initiative.InitiativeList.Filter;
+import org.hito.initiative.InitiativeStatus;
+import org.hito.initiative.MilestonePlan.Move;
+import org.hito.initiative.Phase;
+import org.hito.platform.Constants;
+import org.hito.platform.PageLimit;
+import org.hito.platform.PageOf;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** The REST endpoint for the timeline of the current user's initiatives. */
+@RestController
+class PortfolioApi {
+
+    @Schema(name = "NamedInitiative")
+    record NamedJson(UUID id, String name) {}
+
+    /**
+     * @param expected null if the milestone is reached or cannot be forecast
+     * @param decided null until a council has approved it
+     * @param firstPlanned the date in the original plan
+     * @param movedBy working days from the original to the current planned date; negative if it was brought forward
+     * @param broughtIn whether it was decided before the initiative was imported
+     */
+    record StationJson(
+            Phase phase,
+            LocalDate planned,
+            @Nullable LocalDate expected,
+            @Nullable Instant decided,
+            LocalDate firstPlanned,
+            int movedBy,
+            boolean broughtIn) {}
+
+    /**
+     * @param who the names of those who can do it
+     * @param due the deadline, or null
+     */
+    record WaitingJson(String what, List<String> who, Instant since, @Nullable Instant due) {}
+
+    /** @param next the time of the next session, or null if none is convened */
+    record CouncilJson(UUID id, String name, @Nullable Instant next) {}
+
+    /**
+     * @param lateBy the delay in working days; 0 if it is not late
+     * @param council the deciding council, or null
+     */
+    record PortfolioJson(
+            NamedJson initiative,
+            InitiativeStatus status,
+            @Nullable Phase phase,
+            int lateBy,
+            List<StationJson> milestones,
+            List<WaitingJson> waitingFor,
+            @Nullable CouncilJson council,
+            Health health) {}
+
+    private final Cockpit cockpit;
+    private final PlanMoved moved;
+
+    PortfolioApi(Cockpit cockpit, PlanMoved moved) {
+        this.cockpit = cockpit;
+        this.moved = moved;
+    }
+
+    @GetMapping("/api/portfolio")
+    @Operation(summary = "List initiatives with their status, pending work and expected dates")
+    PageOf<PortfolioJson> portfolio(
+            @RequestParam(required = false) @Nullable String status,
+            @RequestParam(required = false) @Nullable String phase,
+            @RequestParam(required = false) @Nullable String q,
+            @RequestParam(defaultValue = "false") boolean late,
+            @RequestParam(defaultValue = "false") boolean mine,
+            @RequestParam(required = false) @Nullable String after,
+            @RequestParam(required = false) @Nullable Integer limit) {
+        Filter filter = new Filter(
+                Constants.ifNamed(InitiativeStatus.values(), status),
+                Constants.ifNamed(Phase.values(), phase),
+                q,
+                late,
+                mine);
+        return cockpit.page(filter, after, PageLimit.of(limit)).map(this::json);
+    }
+
+    private PortfolioJson json(Line line) {
+        return new PortfolioJson(
+                new NamedJson(line.initiative().id(), line.initiative().name()),
+                line.initiative().status(),
+                line.initiative().phase(),
+                line.lateBy(),
+                line.stations().stream()
+                        .map(it -> station(
+                                it, moved.of(line.initiative(), it.milestone().phase())))
+                        .toList(),
+                line.waiting().stream()
+                        .map(it -> new WaitingJson(it.what(), it.who(), it.since(), it.due()))
+                        .toList(),
+                council(line.council()),
+                line.health());
+    }
+
+    private static StationJson station(Station it, Move move) {
+        return new StationJson(
+                it.milestone().phase(),
+                it.milestone().planned(),
+                it.expected(),
+                it.reached() == null ? null : it.milestone().decided(),
+                move.from(),
+                move.workingDays(),
+                it.milestone().broughtIn());
+    }
+
+    private static @Nullable CouncilJson council(Cockpit.@Nullable Council it) {
+        return it == null
+                ? null
+                : new CouncilJson(
+                        it.id(), it.name(), it.next() == null ? null : it.next().planned());
+    }
+}

@@ -1,0 +1,100 @@
+package org.hito.dashboard.timeline.web;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.hito.dashboard.timeline.Cockpit.Line;
+import org.hito.dashboard.timeline.Stations.Station;
+import org.hito.initiative.InitiativeStatus;
+import org.hito.initiative.Phase;
+import org.hito.platform.CommunityCalendar;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The bar of one initiative in the timeline chart. Public, because template expressions compile only against public types.
+ *
+ * @param line the initiative's data
+ * @param legs its phases
+ * @param operating the span from the launch to today, or null if it is not operating
+ */
+public record Way(Line line, List<Leg> legs, @Nullable Stretch operating) {
+
+    public record Stretch(String from, String width) {}
+
+    /**
+     * A phase from its start to its milestone. Positions are in per cent of the width.
+     *
+     * @param end the milestone's position, or null if it has no date
+     * @param planned the position of the planned date, until the milestone is reached
+     * @param look {@code done}, {@code now} or {@code next}
+     */
+    public record Leg(
+            Phase phase, String from, String width, @Nullable String end, @Nullable String planned, String look) {}
+
+    /** Returns the planned positions of the milestones not yet reached. */
+    public List<String> planned() {
+        return legs.stream().map(Leg::planned).filter(Objects::nonNull).toList();
+    }
+
+    /** Returns the forecast for the current phase, or null if no phase is running. */
+    public @Nullable Station ahead() {
+        return line.stations().stream()
+                .filter(it -> it.milestone().phase() == line.initiative().phase())
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Returns all dates that the chart must cover. */
+    static Collection<LocalDate> days(List<Line> lines, CommunityCalendar calendar) {
+        return lines.stream()
+                .flatMap(line -> Stream.concat(
+                        Stream.of(calendar.dayOf(line.initiative().registeredAt())),
+                        line.stations().stream()
+                                .flatMap(it -> Stream.of(it.milestone().planned(), end(it)))
+                                .filter(Objects::nonNull)))
+                .toList();
+    }
+
+    static Way of(Line line, TimeAxis axis, CommunityCalendar calendar) {
+        List<Leg> legs = new ArrayList<>();
+        InitiativeStatus status = line.initiative().status();
+        LocalDate from = begins(line, calendar);
+        for (Station it : line.stations()) {
+            Phase phase = it.milestone().phase();
+            boolean running = phase == line.initiative().phase();
+            LocalDate end = end(it);
+            // a phase without an end date is drawn only as far as it has progressed
+            LocalDate to = later(from, end != null ? end : running ? calendar.today() : from);
+            legs.add(new Leg(
+                    phase,
+                    axis.at(from),
+                    axis.width(from, to),
+                    end == null ? null : axis.at(to),
+                    it.reached() != null || status == InitiativeStatus.CLOSED
+                            ? null
+                            : axis.at(it.milestone().planned()),
+                    it.reached() != null ? "done" : running ? "now" : "next"));
+            from = to;
+        }
+        boolean operates = status == InitiativeStatus.OPERATING && from.isBefore(calendar.today());
+        return new Way(line, legs, operates ? new Stretch(axis.at(from), axis.width(from, calendar.today())) : null);
+    }
+
+    /** Returns the registration date, or the date of the first milestone if that is earlier. */
+    private static LocalDate begins(Line line, CommunityCalendar calendar) {
+        LocalDate registered = calendar.dayOf(line.initiative().registeredAt());
+        LocalDate first = line.stations().get(0).reached();
+        return first == null || registered.isBefore(first) ? registered : first;
+    }
+
+    private static LocalDate later(LocalDate one, LocalDate other) {
+        return one.isAfter(other) ? one : other;
+    }
+
+    private static @Nullable LocalDate end(Station it) {
+        return it.reached() != null ? it.reached() : it.expected();
+    }
+}

@@ -1,4 +1,0 @@
-package org.hito.firms.encounter;
-
-/** The reason for calling off a firm event. The firms see it too. */
-public record CallOffEncounterForm(String grounds) {}

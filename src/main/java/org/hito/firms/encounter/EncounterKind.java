@@ -1,9 +1,0 @@
-package org.hito.firms.encounter;
-
-/** The kind of a firm event. */
-public enum EncounterKind {
-    BUSINESS_ENCOUNTER,
-    TRADE_MISSION,
-    FAIR,
-    VISIT
-}

@@ -1,6 +1,0 @@
-package org.hito.firms.encounter;
-
-import java.util.List;
-
-/** @param firms the ids of the firms to invite */
-public record InviteFirmsForm(List<String> firms) {}

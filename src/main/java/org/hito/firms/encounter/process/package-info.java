@@ -1,5 +1,0 @@
-/** Delegates and form handlers of the model {@code encounter}. They contain no business rules. */
-@NullMarked
-package org.hito.firms.encounter.process;
-
-import org.jspecify.annotations.NullMarked;

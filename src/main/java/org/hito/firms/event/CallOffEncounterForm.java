@@ -1,0 +1,4 @@
+package org.hito.firms.event;
+
+/** The reason for calling off a firm event. The firms see it too. */
+public record CallOffEncounterForm(String grounds) {}

@@ -1,0 +1,9 @@
+package org.hito.firms.event;
+
+/** The kind of a firm event. */
+public enum EncounterKind {
+    BUSINESS_ENCOUNTER,
+    TRADE_MISSION,
+    FAIR,
+    VISIT
+}

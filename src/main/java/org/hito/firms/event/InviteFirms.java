@@ -1,0 +1,89 @@
+package org.hito.firms.event;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.hito.command.CommandRoute;
+import org.hito.firms.need.RecordNeed;
+import org.hito.form.FormOption;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.PageOf;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
+import org.hito.workflow.task.FormPrefill;
+import org.springframework.http.HttpStatus;
+
+/** Invites more firms to a firm event, and returns the whole guest list. */
+@CommandRoute(
+        name = "invite-firms",
+        summary = "Invite more firms to an encounter; returns the whole guest list",
+        page = "/encounters/{id}/invitations",
+        operation = "encounterChange_invite",
+        status = HttpStatus.CREATED,
+        notice = "encounter.invite.done")
+@CommandForm(title = "encounter.invite")
+public class InviteFirms implements FormCommand<Encounter, PageOf<Guest>> {
+    private final GuestTable guests;
+    private final RecordNeed register;
+    private final TellGuests tell;
+    private final ChangeEncounter change;
+    private final EncounterTrail trail;
+    private final CommunityCalendar calendar;
+
+    InviteFirms(
+            GuestTable guests,
+            RecordNeed register,
+            TellGuests tell,
+            ChangeEncounter change,
+            EncounterTrail trail,
+            CommunityCalendar calendar) {
+        this.guests = guests;
+        this.register = register;
+        this.tell = tell;
+        this.change = change;
+        this.trail = trail;
+        this.calendar = calendar;
+    }
+
+    /** Offers the firms that are not invited yet. */
+    @Override
+    public FormPrefill prefill(Encounter it) {
+        return new FormPrefill(null, Map.of("firms", others(it)));
+    }
+
+    /** Permitted until the last day, while some firm is not invited. */
+    @Override
+    public Permission permission(Encounter it) {
+        return change.permission(it)
+                .unless(calendar.past(it.lastDay()), () -> new StateMoved("problem.encounter-day-past"))
+                .unless(others(it).isEmpty(), () -> StateMoved.slip("problem.all-invited"));
+    }
+
+    private List<FormOption> others(Encounter it) {
+        Set<String> there = guests.of(it.id()).stream()
+                .map(guest -> guest.firm().id().toString())
+                .collect(Collectors.toSet());
+        return register.firms(it.initiative()).stream()
+                .filter(firm -> !there.contains(firm.value()))
+                .toList();
+    }
+
+    @Override
+    public PageOf<Guest> execute(Encounter it, FormInput input) {
+        Set<UUID> firms = input.validate(InviteFirmsForm.class).firms().stream()
+                .map(UUID::fromString)
+                .collect(Collectors.toSet());
+        guests.invite(it.id(), firms);
+        List<Guest> all = guests.of(it.id());
+        List<Guest> invited =
+                all.stream().filter(guest -> firms.contains(guest.firm().id())).toList();
+        tell.invite(it, invited);
+        trail.invited(it, invited);
+        return new PageOf<>(all, null);
+    }
+}

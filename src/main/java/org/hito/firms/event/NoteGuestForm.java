@@ -1,0 +1,21 @@
+package org.hito.firms.event;
+
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The form data for recording a guest's reply or removing the guest.
+ *
+ * @param who who attends for the firm
+ * @param grounds the reason for the removal
+ */
+public record NoteGuestForm(
+        UUID firm, Said said, @Nullable String who, @Nullable String wish, @Nullable String grounds) {
+
+    /** The first constant is the positive choice. */
+    public enum Said {
+        COMES,
+        DOES_NOT,
+        TAKEN_OFF
+    }
+}

@@ -1,0 +1,23 @@
+package org.hito.firms.event.process;
+
+import java.util.UUID;
+import org.camunda.bpm.engine.delegate.DelegateExecution;
+import org.camunda.bpm.engine.delegate.JavaDelegate;
+import org.hito.firms.event.TellGuests;
+import org.springframework.stereotype.Component;
+
+/** Sends the invitations to a firm event. */
+@Component
+class InviteFirmsDelegate implements JavaDelegate {
+
+    private final TellGuests tell;
+
+    InviteFirmsDelegate(TellGuests tell) {
+        this.tell = tell;
+    }
+
+    @Override
+    public void execute(DelegateExecution execution) {
+        tell.invite(UUID.fromString(execution.getProcessBusinessKey()));
+    }
+}

@@ -1,0 +1,48 @@
+package org.hito.firms.event.process;
+
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.hito.firms.event.Encounters;
+import org.hito.firms.event.PlanMeetings;
+import org.hito.firms.event.PlanMeetingsForm;
+import org.hito.form.FieldError;
+import org.hito.workflow.task.Answers;
+import org.hito.workflow.task.FormHandler;
+import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.TaskFacts;
+import org.springframework.stereotype.Component;
+
+/** Prefills the task's form with the proposed meetings, and stores the team's plan. */
+@Component
+class PlanMeetingsHandler implements FormHandler<PlanMeetingsForm> {
+
+    private final Encounters encounters;
+    private final PlanMeetings plan;
+
+    PlanMeetingsHandler(Encounters encounters, PlanMeetings plan) {
+        this.encounters = encounters;
+        this.plan = plan;
+    }
+
+    @Override
+    public FormPrefill prefill(TaskFacts task) {
+        return plan.prefill(encounters.known(UUID.fromString(task.businessKey())));
+    }
+
+    @Override
+    public boolean beginsWithLastEntry() {
+        return false;
+    }
+
+    @Override
+    public List<FieldError> between(TaskFacts task, Answers answers) {
+        return plan.between(answers);
+    }
+
+    @Override
+    public Map<String, Object> submitted(TaskFacts task, PlanMeetingsForm form) {
+        plan.keep(UUID.fromString(task.businessKey()), form);
+        return Map.of();
+    }
+}

@@ -1,5 +1,0 @@
-/** The pages and the REST endpoint of a firm's own account. */
-@NullMarked
-package org.hito.firms.own.web;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,68 @@
+package org.hito.firms.portal;
+
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.None;
+import org.hito.command.SentForm;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
+import org.hito.firms.question.FirmAsks;
+import org.hito.firms.question.FirmLinks;
+import org.hito.identity.OpenToFirms;
+import org.hito.platform.Permission;
+import org.hito.workflow.task.FormSubmission;
+import org.springframework.http.HttpStatus;
+
+/**
+ * Lets a signed-in person of a firm answer a question to the firm. This is no form command, because each kind of
+ * question has its own form.
+ */
+@OpenToFirms
+@CommandRoute(
+        name = "answer-own-question",
+        summary =
+                "Answer a question to the user's own firm, with the form of its kind: record-need, record-outcome, answer-invitation, tell-sales or tell-payment",
+        page = "/firm/questions/{id}",
+        api = "POST /api/firm/questions/{id}/answer",
+        operation = "ownFirm_answer",
+        status = HttpStatus.NO_CONTENT,
+        customPage = true)
+public class AnswerOwnQuestion
+        implements InputCommand<FirmLinks.Opened, SentForm, None>, SubjectLoader<FirmLinks.Opened> {
+
+    private final OwnFirm firm;
+    private final FirmLinks links;
+    private final FirmAsks asks;
+    private final FormSubmission submission;
+
+    AnswerOwnQuestion(OwnFirm firm, FirmLinks links, FirmAsks asks, FormSubmission submission) {
+        this.firm = firm;
+        this.links = links;
+        this.asks = asks;
+        this.submission = submission;
+    }
+
+    @Override
+    public FirmLinks.Opened find(Target target) {
+        return firm.question(target.id("problem.question-not-found"));
+    }
+
+    @Override
+    public String page(FirmLinks.Opened question) {
+        return "/firm";
+    }
+
+    /** A firm finds only its own questions. */
+    @Override
+    public Permission permission(FirmLinks.Opened question) {
+        return Permission.granted();
+    }
+
+    @Override
+    public None execute(FirmLinks.Opened opened, SentForm input, InputCheck check) {
+        links.tellSignedIn(
+                opened, submission.data(input, asks.of(opened.question()).form()));
+        return None.NONE;
+    }
+}

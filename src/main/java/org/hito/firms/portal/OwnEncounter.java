@@ -1,0 +1,45 @@
+package org.hito.firms.portal;
+
+import io.swagger.v3.oas.annotations.media.Schema;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.UUID;
+import org.hito.firms.event.EncounterKind;
+import org.hito.firms.event.EncounterStatus;
+import org.hito.firms.event.GuestStanding;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A firm event as an invited firm sees it.
+ *
+ * @param summary why it was called off, or null
+ * @param standing the firm's reply, if any
+ * @param who who attends for the firm, as it wrote
+ * @param wish what it seeks or offers there
+ * @param question the question through which it replies or changes its reply; null once replies are closed
+ */
+public record OwnEncounter(
+        UUID id,
+        UUID initiative,
+        String initiativeName,
+        EncounterKind kind,
+        String name,
+        LocalDate firstDay,
+        LocalDate lastDay,
+        String place,
+        EncounterStatus status,
+        @Nullable String summary,
+        GuestStanding standing,
+        @Nullable String who,
+        @Nullable String wish,
+        List<Met> meetings,
+        @Nullable UUID question) {
+
+    /**
+     * A planned meeting with another firm.
+     *
+     * @param turn the time slot, from 1
+     */
+    @Schema(name = "OwnMeeting")
+    public record Met(int turn, String firm) {}
+}

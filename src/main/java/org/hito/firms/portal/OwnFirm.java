@@ -1,0 +1,111 @@
+package org.hito.firms.portal;
+
+import java.util.List;
+import java.util.UUID;
+import org.hito.firms.need.RecordNeed;
+import org.hito.firms.question.FirmLinks;
+import org.hito.identity.People;
+import org.hito.initiative.Initiative;
+import org.hito.organisation.overview.FirmProfile;
+import org.hito.organisation.overview.FirmProfiles;
+import org.hito.organisation.register.Organisation;
+import org.hito.organisation.register.Organisations;
+import org.hito.platform.NotFound;
+import org.hito.workflow.engine.DeployedForms;
+import org.hito.workflow.task.TaskForms;
+import org.hito.workflow.task.Topic;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Loads the data of the firm to which the current user's account belongs. Other users have no such firm. */
+@Component
+public class OwnFirm {
+
+    private final People people;
+    private final Organisations organisations;
+    private final FirmProfiles profiles;
+    private final FirmLinks questions;
+    private final OwnEncounters encounters;
+    private final RecordNeed needs;
+    private final TaskForms taskForms;
+    private final DeployedForms deployed;
+    private final JsonMapper json;
+
+    OwnFirm(
+            People people,
+            Organisations organisations,
+            FirmProfiles profiles,
+            FirmLinks questions,
+            OwnEncounters encounters,
+            RecordNeed needs,
+            TaskForms taskForms,
+            DeployedForms deployed,
+            JsonMapper json) {
+        this.people = people;
+        this.organisations = organisations;
+        this.profiles = profiles;
+        this.questions = questions;
+        this.encounters = encounters;
+        this.needs = needs;
+        this.taskForms = taskForms;
+        this.deployed = deployed;
+        this.json = json;
+    }
+
+    public Organisation get() {
+        return organisations.known(id());
+    }
+
+    UUID id() {
+        UUID firm = people.current().organisation();
+        if (firm == null) {
+            throw new NotFound("problem.not-found");
+        }
+        return firm;
+    }
+
+    public FirmProfile profile() {
+        return profiles.toItself(get());
+    }
+
+    /** Returns the firm's unanswered questions. */
+    public List<FirmLinks.Opened> questions() {
+        return questions.waiting(id());
+    }
+
+    /** Returns the current and upcoming events to which the firm is invited, with its replies. */
+    public List<OwnEncounter> encounters() {
+        return encounters.of(id());
+    }
+
+    /** Returns the initiatives in which the firm takes part and can state a need. */
+    public List<Initiative> initiatives() {
+        String firm = id().toString();
+        return organisations.initiativesOfItself(id()).stream()
+                .filter(it -> it.status().atWork())
+                .filter(it -> needs.firms(it.id()).stream()
+                        .anyMatch(named -> named.value().equals(firm)))
+                .toList();
+    }
+
+    public Initiative initiative(UUID id) {
+        return initiatives().stream()
+                .filter(it -> it.id().equals(id))
+                .findFirst()
+                .orElseThrow(() -> new NotFound("problem.initiative-not-found"));
+    }
+
+    /** The form in which the firm states a need. */
+    public TaskForms.Handed needForm() {
+        return taskForms.again(
+                deployed.latest(RecordNeed.FORM), RecordNeed.OF_ITSELF, json.createObjectNode(), new Topic(null, null));
+    }
+
+    public FirmLinks.Opened question(UUID id) {
+        return questions.ofFirm(id, id());
+    }
+
+    public TaskForms.Handed handed(FirmLinks.Opened opened) {
+        return questions.handed(opened);
+    }
+}

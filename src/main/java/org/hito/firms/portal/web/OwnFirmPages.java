@@ -1,0 +1,213 @@
+package org.hito.firms.portal.web;
+
+import jakarta.servlet.http.HttpServletResponse;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Consumer;
+import org.hito.command.Commands;
+import org.hito.command.SentForm;
+import org.hito.command.Target;
+import org.hito.firms.directory.OwnDirectory;
+import org.hito.firms.portal.AnswerOwnQuestion;
+import org.hito.firms.portal.OwnFirm;
+import org.hito.firms.portal.StateOwnNeed;
+import org.hito.firms.question.Asked;
+import org.hito.firms.question.FirmAsk.Told;
+import org.hito.firms.question.FirmLinks.Opened;
+import org.hito.firms.question.FirmQuestion;
+import org.hito.form.FieldError;
+import org.hito.form.FormBody;
+import org.hito.form.FormInvalid;
+import org.hito.identity.OpenToFirms;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.Initiatives;
+import org.hito.organisation.overview.FirmProfile;
+import org.hito.organisation.register.Organisation;
+import org.hito.organisation.register.TimelineKind;
+import org.hito.platform.Ids;
+import org.hito.platform.past.TodayOnly;
+import org.hito.workflow.task.FormCommands;
+import org.hito.workflow.task.TaskBrowserForm;
+import org.hito.workflow.task.TaskForms.Handed;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.http.HttpStatus;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.util.MultiValueMap;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.servlet.mvc.support.RedirectAttributes;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The pages of a firm's account: the firm's own profile, and the forms to state a need and to answer a question. */
+@Controller
+@RequestMapping("/firm")
+@OpenToFirms
+class OwnFirmPages {
+
+    private static final String HOME = "redirect:/firm";
+    private static final String FORM = "business/own-form";
+
+    private final OwnFirm firm;
+    private final Initiatives initiatives;
+    private final TaskBrowserForm browser;
+    private final FormCommands commands;
+    private final Commands runner;
+    private final OwnDirectory directory;
+
+    OwnFirmPages(
+            OwnFirm firm,
+            Initiatives initiatives,
+            TaskBrowserForm browser,
+            FormCommands commands,
+            Commands runner,
+            OwnDirectory directory) {
+        this.firm = firm;
+        this.initiatives = initiatives;
+        this.browser = browser;
+        this.commands = commands;
+        this.runner = runner;
+        this.directory = directory;
+    }
+
+    /** An open question with the name of the initiative that sent it. */
+    record Waiting(FirmQuestion question, String initiative, List<Told> told) {}
+
+    @GetMapping
+    String page(
+            @RequestParam(required = false) @Nullable TimelineKind kind,
+            @RequestParam(required = false) @Nullable String after,
+            Model model) {
+        Organisation organisation = firm.get();
+        model.addAttribute("organisation", organisation);
+        model.addAttribute("directories", directory.initiativesOf(organisation.id()));
+        FirmProfile profile = firm.profile();
+        model.addAttribute("profile", profile);
+        model.addAttribute("timeline", profile.page(kind, after));
+        model.addAttribute("initiatives", firm.initiatives());
+        model.addAttribute("encounters", firm.encounters());
+        model.addAttribute(
+                "asked",
+                firm.questions().stream()
+                        // invitations are listed with their events
+                        .filter(it -> it.question().about() != Asked.INVITATION)
+                        .map(it -> new Waiting(
+                                it.question(),
+                                initiatives.get(it.question().initiative()).name(),
+                                it.told()))
+                        .toList());
+        return "business/own";
+    }
+
+    @TodayOnly
+    @GetMapping("/initiatives/{id}/needs")
+    String need(@PathVariable String id, Model model) {
+        Initiative initiative = firm.initiative(Ids.ofInitiative(id));
+        Handed handed = firm.needForm();
+        return toSayNeed(initiative, handed, handed.data(), List.of(), model);
+    }
+
+    @PostMapping("/initiatives/{id}/needs")
+    String need(
+            @PathVariable String id,
+            @RequestParam MultiValueMap<String, String> params,
+            HttpServletResponse response,
+            Model model,
+            RedirectAttributes flash) {
+        Initiative initiative = firm.initiative(Ids.ofInitiative(id));
+        Handed handed = firm.needForm();
+        MultiValueMap<String, String> typed = browser.typed(params);
+        try {
+            return said(
+                    handed,
+                    typed,
+                    data -> commands.submit(StateOwnNeed.class, initiative.id(), data),
+                    "business.own.need.said",
+                    flash);
+        } catch (FormInvalid invalid) {
+            response.setStatus(HttpStatus.UNPROCESSABLE_CONTENT.value());
+            return toSayNeed(initiative, handed, again(handed, typed), invalid.fieldErrors(), model);
+        }
+    }
+
+    private String toSayNeed(
+            Initiative initiative, Handed handed, ObjectNode data, List<FieldError> errors, Model model) {
+        model.addAttribute("about", "NEEDS");
+        model.addAttribute("told", List.of());
+        model.addAttribute("path", "/firm/initiatives/" + initiative.id() + "/needs");
+        return form(initiative.name(), handed, data, errors, model);
+    }
+
+    @TodayOnly
+    @GetMapping("/questions/{id}")
+    String question(@PathVariable String id, Model model) {
+        Opened opened = firm.question(of(id));
+        if (opened.answered() || opened.over()) {
+            return HOME;
+        }
+        Handed handed = firm.handed(opened);
+        return toAnswer(opened, handed, handed.data(), List.of(), model);
+    }
+
+    @PostMapping("/questions/{id}")
+    String answer(
+            @PathVariable String id,
+            @RequestParam MultiValueMap<String, String> params,
+            HttpServletResponse response,
+            Model model,
+            RedirectAttributes flash) {
+        Opened opened = firm.question(of(id));
+        Handed handed = firm.handed(opened);
+        MultiValueMap<String, String> typed = browser.typed(params);
+        try {
+            return said(
+                    handed,
+                    typed,
+                    data -> runner.run(AnswerOwnQuestion.class, Target.of(of(id)), new SentForm(data, null)),
+                    "business.own.answered",
+                    flash);
+        } catch (FormInvalid invalid) {
+            response.setStatus(HttpStatus.UNPROCESSABLE_CONTENT.value());
+            return toAnswer(opened, handed, again(handed, typed), invalid.fieldErrors(), model);
+        }
+    }
+
+    private String toAnswer(Opened opened, Handed handed, ObjectNode data, List<FieldError> errors, Model model) {
+        FirmQuestion question = opened.question();
+        model.addAttribute("about", question.about().name());
+        model.addAttribute("told", opened.told());
+        model.addAttribute("path", "/firm/questions/" + question.id());
+        return form(initiatives.get(question.initiative()).name(), handed, data, errors, model);
+    }
+
+    private String said(
+            Handed handed,
+            MultiValueMap<String, String> typed,
+            Consumer<ObjectNode> act,
+            String notice,
+            RedirectAttributes flash) {
+        act.accept(browser.decode(handed.schema(), typed, handed.initial()));
+        flash.addFlashAttribute("notice", notice);
+        return HOME;
+    }
+
+    /** Returns the typed values, to show the form again. */
+    private static ObjectNode again(Handed handed, MultiValueMap<String, String> typed) {
+        return FormBody.edit(handed.schema(), typed, handed.initial());
+    }
+
+    private String form(String initiative, Handed handed, ObjectNode data, List<FieldError> errors, Model model) {
+        model.addAttribute("organisation", firm.get());
+        model.addAttribute("initiative", initiative);
+        model.addAttribute("form", browser.view(handed, data, errors, null, LocaleContextHolder.getLocale()));
+        return FORM;
+    }
+
+    static UUID of(String question) {
+        return Ids.of(question, "problem.question-not-found");
+    }
+}

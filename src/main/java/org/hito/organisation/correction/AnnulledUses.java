@@ -1,0 +1,14 @@
+package org.hito.organisation.correction;
+
+import java.util.List;
+import java.util.UUID;
+
+/** Annulled records whose rows still refer to an organisation. They do not prevent its annulment, and are deleted with it. */
+public interface AnnulledUses {
+
+    /** The ids of those that the current user may remove. */
+    List<UUID> of(UUID[] organisations);
+
+    /** Deletes the records that {@link #of} returns, and logs that. */
+    void remove(UUID[] organisations, String grounds);
+}

@@ -1,0 +1,62 @@
+package org.hito.organisation.correction;
+
+import java.util.Optional;
+import java.util.UUID;
+import org.hito.audit.AuditStream;
+import org.hito.audit.Trail;
+import org.hito.audit.TrailEntry;
+import org.hito.audit.record.Aspect.OrganisationColumn;
+import org.hito.audit.record.RecordTypes;
+import org.hito.organisation.merge.KeptActors;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/** Removes an organisation from an initiative's participants when it was there only for a mistaken pledge. */
+@Component
+public class FormerContributors {
+
+    private final JdbcClient jdbc;
+    private final RecordTypes types;
+    private final KeptActors actors;
+    private final Trail trail;
+
+    FormerContributors(JdbcClient jdbc, RecordTypes types, KeptActors actors, Trail trail) {
+        this.jdbc = jdbc;
+        this.types = types;
+        this.actors = actors;
+        this.trail = trail;
+    }
+
+    /** Does nothing if the organisation takes part, or another record of the initiative refers to it. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void remove(UUID initiative, UUID organisation, String grounds) {
+        Optional<String> name = jdbc.sql(
+                        "SELECT name FROM actor WHERE initiative = ? AND organisation = ? AND NOT joined LIMIT 1 FOR UPDATE")
+                .params(initiative, organisation)
+                .query(String.class)
+                .optional();
+        if (name.isEmpty() || actors.in(initiative, organisation) || hasOtherRecords(initiative, organisation)) {
+            return;
+        }
+        actors.leave(initiative, organisation);
+        trail.record(TrailEntry.of(AuditStream.initiative(initiative), "actor.left-out")
+                .with("organisation", organisation.toString())
+                .with("name", name.get())
+                .with("grounds", grounds));
+    }
+
+    /** {@link KeptActors} has looked at the contributions that still count. */
+    private boolean hasOtherRecords(UUID initiative, UUID organisation) {
+        return types.all(OrganisationColumn.class).stream()
+                .filter(it -> !OrganisationRows.TABLES.contains(it.table())
+                        && !it.table().equals("contribution"))
+                .anyMatch(it -> jdbc.sql(
+                                "SELECT EXISTS (SELECT 1 FROM %s it WHERE it.%s = ? AND to_jsonb(it) ->> 'initiative' = ?)"
+                                        .formatted(it.table(), it.column()))
+                        .params(organisation, initiative.toString())
+                        .query(Boolean.class)
+                        .single());
+    }
+}

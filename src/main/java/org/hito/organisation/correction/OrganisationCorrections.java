@@ -1,0 +1,192 @@
+package org.hito.organisation.correction;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import org.hito.annulment.Annulments;
+import org.hito.annulment.DependentRecords;
+import org.hito.annulment.DependentRecords.Dependent;
+import org.hito.audit.Amendable;
+import org.hito.audit.AuditStream;
+import org.hito.audit.ChangeLog;
+import org.hito.audit.Trail;
+import org.hito.audit.TrailEntry;
+import org.hito.organisation.enrolment.DropEnrolment;
+import org.hito.organisation.merge.KeptActors;
+import org.hito.organisation.register.ChangeOrganisation;
+import org.hito.organisation.register.Organisation;
+import org.hito.organisation.register.Organisations;
+import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+import org.hito.workflow.correction.Correctable;
+import org.hito.workflow.task.FormInput;
+import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.TaskForms;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Corrects an organisation in the register's form, and annuls one on which no other record depends. */
+@Component
+class OrganisationCorrections implements Correctable<OrganisationCorrections.Entry> {
+
+    /** @param stored null once the organisation is annulled */
+    record Entry(UUID id, String name, @Nullable Organisation stored) {}
+
+    private static final Amendable RECORDS = Organisations.AMENDABLE;
+    private static final String ORGANISATION = "organisation";
+
+    private final Organisations organisations;
+    private final OrganisationRows rows;
+    private final OrganisationDependents dependents;
+    private final ChangeOrganisation change;
+    private final DropEnrolment enrolments;
+    private final KeptActors actors;
+    private final Annulments annulments;
+    private final TaskForms forms;
+    private final Trail trail;
+    private final ObjectProvider<AnnulledUses> annulledUses;
+
+    OrganisationCorrections(
+            Organisations organisations,
+            OrganisationRows rows,
+            OrganisationDependents dependents,
+            ChangeOrganisation change,
+            DropEnrolment enrolments,
+            KeptActors actors,
+            Annulments annulments,
+            TaskForms forms,
+            Trail trail,
+            ObjectProvider<AnnulledUses> annulledUses) {
+        this.organisations = organisations;
+        this.rows = rows;
+        this.dependents = dependents;
+        this.change = change;
+        this.enrolments = enrolments;
+        this.actors = actors;
+        this.annulments = annulments;
+        this.forms = forms;
+        this.trail = trail;
+        this.annulledUses = annulledUses;
+    }
+
+    @Override
+    public String type() {
+        return RECORDS.name();
+    }
+
+    @Override
+    public Entry find(UUID id) {
+        organisations.mustBeRead();
+        return organisations.known(List.of(id)).stream()
+                .findFirst()
+                .map(it -> new Entry(id, it.name(), it))
+                .or(() -> annulments.find(type(), id).map(it -> new Entry(id, String.valueOf(it.title()), null)))
+                .orElseThrow(() -> new NotFound("problem.actor-not-found"));
+    }
+
+    @Override
+    public Entry lock(UUID id) {
+        organisations.lock();
+        rows.lock(id);
+        return find(id);
+    }
+
+    @Override
+    public String title(Entry entry) {
+        return entry.name();
+    }
+
+    @Override
+    public String page(Entry entry) {
+        return (entry.stored() == null ? "/records/organisation/" : "/actors/") + entry.id();
+    }
+
+    @Override
+    public String pagePattern() {
+        return "/actors/{id}";
+    }
+
+    @Override
+    public String list(Entry entry) {
+        return "/actors";
+    }
+
+    @Override
+    public ChangeLog changes(Entry entry) {
+        return ChangeLog.of(AuditStream.SYSTEM, "actor.organisation-changed", RECORDS.corrected(), RECORDS.annulled())
+                .about(entry.id());
+    }
+
+    @Override
+    public Permission permission(Entry entry) {
+        Permission keeper = organisations.permission();
+        return keeper.unless(
+                keeper.isGranted() && organisations.mergedInto(entry.id()).isPresent(),
+                () -> StateMoved.slip("problem.merged-already", entry.name()));
+    }
+
+    @Override
+    public TaskForms.Handed form(Entry entry) {
+        ObjectNode stored = change.formData(Objects.requireNonNull(entry.stored()));
+        return forms.blank("register-actor", FormPrefill.of(stored), entry.id());
+    }
+
+    @Override
+    public @Nullable UUID initiative(Entry entry) {
+        return null;
+    }
+
+    /** The command logs the changed values, and a second entry adds the reason. */
+    @Override
+    public UUID correct(Entry entry, FormInput input, String grounds) {
+        Organisation before = Objects.requireNonNull(entry.stored());
+        Organisation after = change.execute(before, input);
+        if (after.equals(before)) {
+            throw StateMoved.slip("problem.record-unchanged");
+        }
+        trail.record(entry(RECORDS.corrected(), after).with("grounds", grounds));
+        return entry.id();
+    }
+
+    @Override
+    public void requireUnused(Entry entry) {
+        UUID[] ids = rows.withDuplicates(entry.id()).toArray(UUID[]::new);
+        List<Dependent> found = dependents.of(entry.id(), ids, rows.initiatives(entry.id()));
+        if (!found.isEmpty()) {
+            throw new DependentRecords("problem.organisation-in-use", found);
+        }
+    }
+
+    @Override
+    public void annul(Entry entry, String grounds) {
+        requireUnused(entry);
+        List<Organisation> all = organisations.known(rows.withDuplicates(entry.id()));
+        UUID[] ids = all.stream().map(Organisation::id).toArray(UUID[]::new);
+        List<UUID> initiatives = rows.initiatives(entry.id());
+        annulledUses.forEach(it -> it.remove(ids, grounds));
+        enrolments.endAll(entry.id(), grounds);
+        for (UUID initiative : initiatives) {
+            actors.leave(initiative, entry.id());
+            trail.record(TrailEntry.of(AuditStream.initiative(initiative), "actor.left-out")
+                    .with(ORGANISATION, entry.id().toString())
+                    .with("name", entry.name())
+                    .with("grounds", grounds));
+        }
+        rows.delete(ids);
+        all.forEach(it -> annulments.add(type(), it.id(), grounds, null, annulled(it)));
+    }
+
+    static TrailEntry annulled(Organisation organisation) {
+        return entry(RECORDS.annulled(), organisation).with("facts", Organisations.facts(organisation));
+    }
+
+    private static TrailEntry entry(String event, Organisation organisation) {
+        return TrailEntry.of(AuditStream.SYSTEM, event)
+                .with(Amendable.RECORD, organisation.id().toString())
+                .with(ORGANISATION, organisation.id().toString())
+                .with(Annulments.TITLE, organisation.name());
+    }
+}

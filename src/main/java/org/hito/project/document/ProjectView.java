@@ -1,0 +1,163 @@
+package org.hito.project.document;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.UUID;
+import org.hito.finance.contribution.Contribution;
+import org.hito.finance.contribution.ContributionStatus;
+import org.hito.organisation.register.ActorKind;
+import org.hito.project.register.BudgetPart;
+import org.hito.project.register.Deliverable;
+import org.hito.project.register.EarlierGates;
+import org.hito.project.register.ExpectedResult;
+import org.hito.project.register.Gate;
+import org.hito.project.register.GateOutcome;
+import org.hito.project.register.GateRule;
+import org.hito.project.register.Intervention;
+import org.hito.project.register.Making;
+import org.hito.project.register.Partner;
+import org.hito.project.register.ProjectKind;
+import org.hito.project.register.ProjectStage;
+import org.hito.project.register.ProjectStatus;
+import org.hito.project.register.ProjectSummary.Money;
+import org.hito.project.register.PromisedContribution;
+import org.hito.project.register.Stop;
+import org.hito.workflow.task.DoneStep;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A project as pages and the REST API show it, with text in the user's language.
+ *
+ * @param initiative the initiative's id
+ * @param director the display name of the initiative's director
+ * @param directorUsername the director's username
+ * @param objective the project's objective, once it is formulated
+ * @param findings the findings of the screening
+ * @param lessons present once the results are reported
+ * @param unmet the unmet mandatory criteria at the current or last gate
+ * @param score 0 to 100, or null before the first gate was reached
+ * @param frozen whether spending is blocked, even of released money
+ * @param frozenBy HELD, KILLED, CLOSED or STOPPED (a condition of its approval lapsed); null if it is not frozen
+ * @param stops the lapsed conditions of its approval that freeze its money
+ * @param contributions the current contributions
+ * @param decider who now decides at its gates; null once it has ended, and on a sheet
+ * @param may the commands that the user may run now, such as {@code decide-gate}; null on a sheet
+ * @param again whether a gate has sent it back to this stage
+ * @param earlierGates present only if it passed gates before it was imported
+ * @param steps present only if the chamber has added steps to the project
+ */
+public record ProjectView(
+        UUID id,
+        String reference,
+        String name,
+        UUID initiative,
+        String initiativeName,
+        ProjectKind kind,
+        ProjectStage stage,
+        Gate gate,
+        ProjectStatus status,
+        Money budget,
+        boolean macro,
+        boolean frozen,
+        @Nullable String frozenBy,
+        List<Stop> stops,
+        boolean again,
+        @Nullable LocalDate heldUntil,
+        String director,
+        String directorUsername,
+        String proposedBy,
+        Instant proposedAt,
+        @Nullable Instant endedAt,
+        @Nullable Group group,
+        String summary,
+        String targetPublic,
+        Intervention intervention,
+        String bottleneck,
+        @Nullable String objective,
+        @Nullable String findings,
+        @Nullable String lessons,
+        List<String> unmet,
+        @Nullable Integer score,
+        List<Criterion> criteria,
+        List<Flag> flags,
+        List<BudgetPart> parts,
+        List<ExpectedResult> results,
+        List<Deliverable> deliverables,
+        List<Partner> partners,
+        List<Given> contributions,
+        List<Decision> decisions,
+        @Nullable Decider decider,
+        @Nullable List<String> may,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable EarlierGates earlierGates,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<DoneStep> steps) {
+
+    /** Returns the names of the gate deciders. On a sheet, and once the project has ended, returns the director's name. */
+    public List<String> deciders() {
+        return decider == null ? List.of(director) : decider.people();
+    }
+
+    /** @param members display names */
+    public record Group(UUID id, String theme, List<String> members) {}
+
+    /** @param points the part of the weight that the rating earns */
+    public record Criterion(String criterion, String rating, int weight, int points) {}
+
+    /** A current contribution to the project, with the amounts received and spent. */
+    public record Given(
+            UUID id,
+            String contributor,
+            @Nullable ActorKind kind,
+            PromisedContribution.Form form,
+            BigDecimal amount,
+            String currency,
+            String description,
+            ContributionStatus status,
+            BigDecimal received,
+            BigDecimal spent) {
+
+        static Given of(Contribution it) {
+            return new Given(
+                    it.id(),
+                    it.contributor(),
+                    it.contributorKind(),
+                    it.cash() ? PromisedContribution.Form.CASH : PromisedContribution.Form.IN_KIND,
+                    it.amount(),
+                    it.currency(),
+                    it.purpose(),
+                    it.status(),
+                    it.received(),
+                    it.spent());
+        }
+    }
+
+    public record Flag(String rule, String flag, @Nullable String answer) {}
+
+    /**
+     * @param people the display names of the people who may decide
+     * @param ownWork whether one of them proposed or formulated the project
+     * @param made their earlier work on the project
+     */
+    public record Decider(GateRule rule, List<String> people, boolean ownWork, List<Making> made) {}
+
+    /**
+     * @param by the decider's display name, or null if a council decided
+     * @param rule the rule that made that person the decider; null in older decisions
+     * @param ownWork whether that person had proposed or formulated the project; null if not
+     * @param made that person's earlier work on the project; null on older sheets
+     */
+    public record Decision(
+            Gate gate,
+            GateOutcome decision,
+            String grounds,
+            @Nullable LocalDate until,
+            @Nullable String by,
+            @Nullable GateRule rule,
+            @Nullable Boolean ownWork,
+            @Nullable List<Making> made,
+            @Nullable UUID item,
+            BigDecimal released,
+            Instant at) {}
+}

@@ -1,0 +1,253 @@
+package org.hito.project.document;
+
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.hito.finance.contribution.Contributions;
+import org.hito.identity.People;
+import org.hito.identity.PersonView;
+import org.hito.initiative.Directions;
+import org.hito.initiative.Directions.Direction;
+import org.hito.initiative.Initiatives;
+import org.hito.project.assessment.Assessment;
+import org.hito.project.assessment.Assessments;
+import org.hito.project.assessment.GateDecision;
+import org.hito.project.assessment.GateDecisions;
+import org.hito.project.assessment.ScopeFlags;
+import org.hito.project.money.FundsFrozen;
+import org.hito.project.register.MakersOfProject;
+import org.hito.project.register.Making;
+import org.hito.project.register.Project;
+import org.hito.project.register.ProjectAccess;
+import org.hito.project.register.ProjectList;
+import org.hito.project.register.ProjectSheet;
+import org.hito.project.register.ProjectSummary;
+import org.hito.project.register.WorkingGroup;
+import org.hito.project.register.WorkingGroups;
+import org.hito.workflow.task.FormEntries;
+import org.hito.workflow.task.FormEntry;
+import org.hito.workflow.task.StepAnswers;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Reads a project, as far as the current user may see it. */
+@Component
+public class ReadProject {
+
+    private final ProjectAccess access;
+    private final ProjectList list;
+    private final WorkingGroups groups;
+    private final Assessments assessments;
+    private final ScopeFlags flags;
+    private final GateDecisions decisions;
+    private final Contributions contributions;
+    private final Initiatives initiatives;
+    private final Directions directions;
+    private final FormEntries entries;
+    private final People people;
+    private final MakersOfProject makers;
+    private final WhoDecides whoDecides;
+    private final ProjectWords words;
+    private final JsonMapper json;
+    private final StepAnswers answers;
+
+    ReadProject(
+            ProjectAccess access,
+            ProjectList list,
+            WorkingGroups groups,
+            Assessments assessments,
+            ScopeFlags flags,
+            GateDecisions decisions,
+            Contributions contributions,
+            Initiatives initiatives,
+            Directions directions,
+            FormEntries entries,
+            People people,
+            MakersOfProject makers,
+            WhoDecides whoDecides,
+            ProjectWords words,
+            JsonMapper json,
+            StepAnswers answers) {
+        this.access = access;
+        this.list = list;
+        this.groups = groups;
+        this.assessments = assessments;
+        this.flags = flags;
+        this.decisions = decisions;
+        this.contributions = contributions;
+        this.initiatives = initiatives;
+        this.directions = directions;
+        this.entries = entries;
+        this.people = people;
+        this.makers = makers;
+        this.whoDecides = whoDecides;
+        this.words = words;
+        this.json = json;
+        this.answers = answers;
+    }
+
+    public ProjectView of(UUID id) {
+        return view(access.visible(id));
+    }
+
+    /** Builds the view of a project whose visibility has already been checked. */
+    public ProjectView view(Project project) {
+        List<String> may = whoDecides.may(project);
+        boolean contributors = access.seesExpenses(project) || may.contains("decide-gate");
+        ProjectView live = view(project, project.running() ? whoDecides.of(project) : null, may, contributors);
+        if (access.seesWork(project)) {
+            return live;
+        }
+        List<ProjectSheet> sheets = access.sheets(project);
+        String latest = sheets.get(sheets.size() - 1).content();
+        return CouncilView.of(live, json.readValue(latest, ProjectView.class), sheets);
+    }
+
+    /** Builds the view for a project sheet, which is the same for every reader. */
+    ProjectView sheet(Project project) {
+        return view(project, null, null, true);
+    }
+
+    /** @param may null for a sheet, which also lists the waived steps */
+    private ProjectView view(
+            Project project, ProjectView.@Nullable Decider decider, @Nullable List<String> may, boolean contributors) {
+        ProjectSummary line = list.of(project.id());
+        List<FormEntry> submitted = entries.about(project.id().toString());
+        Optional<Assessment> found = assessments.last(project.id());
+        UUID director = initiatives.get(project.initiative()).director();
+        List<GateDecision> decided = decisions.of(project.id());
+        WorkingGroup group = groups.find(project.workingGroup()).orElse(null);
+        Map<UUID, Map<Making, Instant>> made = makers.of(project);
+        List<Direction> standIns = directions.standIns(List.of(project.initiative()));
+        Map<UUID, PersonView> known = people.all(named(project, director, decided, standIns, group));
+        return new ProjectView(
+                project.id(),
+                project.reference(),
+                project.name(),
+                project.initiative(),
+                line.initiativeName(),
+                line.kind(),
+                line.stage(),
+                line.gate(),
+                line.status(),
+                line.budget(),
+                line.macro(),
+                project.frozen(),
+                project.frozen() ? FundsFrozen.why(project) : null,
+                project.stops(),
+                project.recycled(),
+                project.heldUntil(),
+                name(known, director),
+                Optional.ofNullable(known.get(director))
+                        .map(PersonView::username)
+                        .orElse(""),
+                name(known, project.proposer()),
+                project.proposedAt(),
+                project.endedAt(),
+                group == null
+                        ? null
+                        : new ProjectView.Group(
+                                group.id(),
+                                group.theme(),
+                                group.members().stream()
+                                        .map(it -> name(known, it))
+                                        .toList()),
+                project.idea().summary(),
+                project.idea().targetPublic(),
+                project.idea().intervention(),
+                project.idea().bottleneck(),
+                told(submitted, "formulate-project", "objective"),
+                told(submitted, "screen-project", "findings"),
+                told(submitted, "report-results", "lessons"),
+                found.map(it -> words.unmet(it)).orElse(List.of()),
+                found.map(Assessment::score).orElse(null),
+                found.map(words::criteria).orElse(List.of()),
+                words.flags(flags.of(project.id())),
+                project.budget().parts(),
+                project.results(),
+                project.deliverables(),
+                project.partners(),
+                contributors
+                        ? contributions.ofProject(project.id()).stream()
+                                .map(ProjectView.Given::of)
+                                .toList()
+                        : List.of(),
+                decided.stream()
+                        .map(it -> decision(it, project, known, made, standIns))
+                        .toList(),
+                decider,
+                may,
+                project.earlier(),
+                may == null ? answers.about(project.id().toString()) : answers.own(submitted));
+    }
+
+    private static Set<UUID> named(
+            Project project,
+            UUID director,
+            List<GateDecision> decided,
+            List<Direction> standIns,
+            @Nullable WorkingGroup group) {
+        Set<UUID> named = new HashSet<>(List.of(director, project.proposer()));
+        decided.stream().map(GateDecision::decidedBy).filter(Objects::nonNull).forEach(named::add);
+        standIns.forEach(it -> named.add(it.insteadOf()));
+        if (group != null) {
+            named.addAll(group.members());
+        }
+        return named;
+    }
+
+    private ProjectView.Decision decision(
+            GateDecision it,
+            Project project,
+            Map<UUID, PersonView> known,
+            Map<UUID, Map<Making, Instant>> made,
+            List<Direction> standIns) {
+        List<Making> before = it.decidedBy() == null
+                ? List.of()
+                : made.getOrDefault(it.decidedBy(), Map.of()).entrySet().stream()
+                        .filter(one -> !one.getValue().isAfter(it.at()))
+                        .map(Map.Entry::getKey)
+                        .toList();
+        return new ProjectView.Decision(
+                it.gate(),
+                it.outcome(),
+                words.grounds(it),
+                it.heldUntil(),
+                it.decidedBy() == null ? null : who(it.decidedBy(), it.at(), project, known, standIns),
+                it.rule(),
+                before.isEmpty() ? null : true,
+                before,
+                it.item(),
+                it.released(),
+                it.at());
+    }
+
+    /** Returns the decider's name, with the director's name if the decider was the acting director. */
+    private String who(UUID by, Instant at, Project project, Map<UUID, PersonView> known, List<Direction> standIns) {
+        return Directions.actedFor(standIns, project.initiative(), by, at)
+                .map(director -> words.text("initiative.acted-for", name(known, by), name(known, director)))
+                .orElse(name(known, by));
+    }
+
+    /** Returns the latest value submitted in a field of one of the project's forms, or null. */
+    private static @Nullable String told(List<FormEntry> submitted, String form, String field) {
+        return submitted.stream()
+                .filter(it -> it.form().equals(form))
+                .reduce((earlier, later) -> later)
+                .map(it -> it.data().path(field).asString(""))
+                .filter(it -> !it.isBlank())
+                .orElse(null);
+    }
+
+    private static String name(Map<UUID, PersonView> known, UUID person) {
+        return Optional.ofNullable(known.get(person))
+                .map(PersonView::displayName)
+                .orElse("");
+    }
+}

@@ -1,0 +1,56 @@
+package org.hito.project.document;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import org.hito.platform.NotFound;
+import org.hito.platform.past.Past;
+import org.hito.project.register.Gate;
+import org.hito.project.register.Project;
+import org.hito.project.register.ProjectAccess;
+import org.springframework.stereotype.Component;
+
+/** Reads a project sheet as it was submitted to a council or to advisers. */
+@Component
+public class ReadSheet {
+
+    /** @param intact whether the content still has the hash that its readers were given */
+    public record Sheet(
+            int number,
+            Gate gate,
+            Instant at,
+            String sha256,
+            boolean intact,
+            ProjectView project,
+            List<SheetFile> documents) {}
+
+    private final ProjectAccess access;
+    private final SheetContent content;
+    private final Past past;
+
+    ReadSheet(ProjectAccess access, SheetContent content, Past past) {
+        this.past = past;
+        this.access = access;
+        this.content = content;
+    }
+
+    public Sheet of(UUID project, int number) {
+        Project visible = access.visible(project);
+        return past.one(Sheet::at, () -> known(visible, number));
+    }
+
+    private Sheet known(Project project, int number) {
+        return access.sheetsWithAdvice(project).stream()
+                .filter(it -> it.number() == number)
+                .findFirst()
+                .map(it -> new Sheet(
+                        it.number(),
+                        it.gate(),
+                        it.at(),
+                        it.sha256(),
+                        it.intact(),
+                        content.project(it),
+                        content.files(it)))
+                .orElseThrow(() -> new NotFound("problem.project-not-found"));
+    }
+}

@@ -1,0 +1,69 @@
+package org.hito.project.document;
+
+import java.util.List;
+import java.util.UUID;
+import org.hito.project.register.Project;
+import org.hito.project.register.ProjectSheet;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Builds and parses the JSON content of a project sheet: the project's view and its evidence files with their hashes. */
+@Component
+public class SheetContent {
+
+    private static final String DOCUMENTS = "documents";
+
+    private final ReadProject read;
+    private final ProjectFiles files;
+    private final JsonMapper json;
+
+    SheetContent(ReadProject read, ProjectFiles files, JsonMapper json) {
+        this.read = read;
+        this.files = files;
+        this.json = json;
+    }
+
+    /** The content of a new sheet. */
+    public JsonNode of(Project project) {
+        ObjectNode content = json.valueToTree(read.sheet(project));
+        content.set(
+                DOCUMENTS,
+                json.valueToTree(files.withoutMovements(project).stream()
+                        .filter(it -> !it.document().withdrawn())
+                        .map(it -> new SheetFile(
+                                it.document().id(),
+                                it.document().name(),
+                                it.use(),
+                                it.document().size(),
+                                it.document().sha256()))
+                        .toList()));
+        return content;
+    }
+
+    ProjectView project(ProjectSheet sheet) {
+        return project(sheet.content());
+    }
+
+    ProjectView project(String text) {
+        return json.readValue(text, ProjectView.class);
+    }
+
+    /** Returns the files that were submitted with the sheet. */
+    List<SheetFile> files(ProjectSheet sheet) {
+        return files(sheet.content());
+    }
+
+    List<SheetFile> files(String text) {
+        return json.readTree(text)
+                .path(DOCUMENTS)
+                .valueStream()
+                .map(it -> json.treeToValue(it, SheetFile.class))
+                .toList();
+    }
+
+    boolean names(ProjectSheet sheet, UUID document) {
+        return files(sheet).stream().anyMatch(it -> it.id().equals(document));
+    }
+}

@@ -1,0 +1,28 @@
+package org.hito.project.document;
+
+import java.time.Instant;
+import java.util.UUID;
+import org.hito.platform.CanonicalJson;
+import org.hito.platform.Sha256;
+import org.hito.project.register.Project;
+import org.hito.project.register.ProjectSheet;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/** A project sheet that is about to be submitted to a body: its content, hash and future URL. */
+public record SheetDraft(Project project, int number, String content, String sha256) {
+
+    public static SheetDraft of(Project project, int number, JsonNode content) {
+        String canonical = CanonicalJson.of(content);
+        return new SheetDraft(project, number, canonical, Sha256.hex(canonical));
+    }
+
+    public String href() {
+        return "/projects/%s/sheets/%d".formatted(project.id(), number);
+    }
+
+    public ProjectSheet asked(UUID body, @Nullable UUID item, @Nullable UUID request, Instant at) {
+        return new ProjectSheet(
+                UUID.randomUUID(), project.id(), project.gate(), number, body, item, request, content, sha256, at);
+    }
+}

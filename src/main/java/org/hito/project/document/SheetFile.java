@@ -1,0 +1,17 @@
+package org.hito.project.document;
+
+import java.util.UUID;
+
+/**
+ * An evidence file that was submitted to a body with a project sheet.
+ *
+ * @param use what it was attached to, in the submitter's language
+ * @param size in bytes
+ * @param sha256 hex
+ */
+public record SheetFile(UUID id, String name, String use, long size, String sha256) {
+
+    public String href() {
+        return "/documents/" + id;
+    }
+}

@@ -1,0 +1,34 @@
+package org.hito.project.document.web;
+
+import io.swagger.v3.oas.annotations.Operation;
+import org.hito.platform.Ids;
+import org.hito.platform.PageLimit;
+import org.hito.platform.PageOf;
+import org.hito.project.document.ProjectPaper;
+import org.hito.project.document.ReadPapers;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** The REST endpoint that lists a project's documents. */
+@RestController
+class ProjectDocumentApi {
+
+    private final ReadPapers papers;
+
+    ProjectDocumentApi(ReadPapers papers) {
+        this.papers = papers;
+    }
+
+    @GetMapping("/api/projects/{id}/documents")
+    @Operation(summary = "List the documents of a project")
+    PageOf<ProjectPaper> list(
+            @PathVariable String id,
+            @RequestParam(required = false) @Nullable String after,
+            @RequestParam(required = false) @Nullable Integer limit) {
+        return PageOf.of(
+                papers.of(Ids.of(id, "problem.project-not-found")), after, PageLimit.of(limit), ProjectPaper::id);
+    }
+}

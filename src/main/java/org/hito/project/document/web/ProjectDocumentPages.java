@@ -1,0 +1,59 @@
+package org.hito.project.document.web;
+
+import org.hito.platform.Ids;
+import org.hito.platform.list.Column;
+import org.hito.platform.list.Lists;
+import org.hito.platform.list.RecordList;
+import org.hito.project.document.ProjectPaper;
+import org.hito.project.document.ReadPapers;
+import org.hito.project.document.ReadProject;
+import org.hito.project.register.Project;
+import org.hito.project.register.ProjectAccess;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+
+/** The page that lists a project's documents. */
+@Controller
+class ProjectDocumentPages {
+
+    private final ProjectAccess access;
+    private final ReadProject read;
+    private final ReadPapers papers;
+    private final Lists lists;
+
+    ProjectDocumentPages(ProjectAccess access, ReadProject read, ReadPapers papers, Lists lists) {
+        this.access = access;
+        this.read = read;
+        this.papers = papers;
+        this.lists = lists;
+    }
+
+    @GetMapping("/projects/{id}/documents")
+    String list(@PathVariable String id, Model model) {
+        Project project = access.visible(Ids.of(id, "problem.project-not-found"));
+        model.addAttribute("project", read.view(project));
+        model.addAttribute("seesWork", access.seesWork(project));
+        RecordList<ProjectPaper> list = lists.of("documents", papers.of(project.id()));
+        list.text("name", ProjectPaper::name)
+                .searched()
+                .link(ProjectPaper::href)
+                .drawnBy("project/documents :: file");
+        list.text("purpose", ProjectPaper::use).searched();
+        Column<ProjectPaper> person = list.text("person", ProjectPaper::by).searched();
+        person.below(list.time("date", ProjectPaper::at));
+        list.number("size", ProjectPaper::kilobytes)
+                .heading("project.document.size")
+                .drawnBy("project/documents :: size")
+                .pageOnly();
+        list.text("hash", ProjectPaper::sha256)
+                .heading("project.document.hash")
+                .drawnBy("project/documents :: hash")
+                .unsorted()
+                .pageOnly();
+        list.empty("file-description", "project.documents.none", "project.documents.none.text")
+                .addTo(model);
+        return "project/documents";
+    }
+}

@@ -1,0 +1,25 @@
+package org.hito.project.document.web;
+
+import io.swagger.v3.oas.annotations.Operation;
+import org.hito.platform.Ids;
+import org.hito.project.document.ReadSheet;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RestController;
+
+/** The REST endpoint that reads a submitted project sheet. */
+@RestController
+class SheetApi {
+
+    private final ReadSheet read;
+
+    SheetApi(ReadSheet read) {
+        this.read = read;
+    }
+
+    @GetMapping("/api/projects/{id}/sheets/{number}")
+    @Operation(summary = "Read a project sheet as it was submitted")
+    ReadSheet.Sheet sheet(@PathVariable String id, @PathVariable int number) {
+        return read.of(Ids.of(id, "problem.project-not-found"), number);
+    }
+}

@@ -1,5 +1,0 @@
-/** The pages and REST endpoints for a project's sheets, documents and closing report. */
-@NullMarked
-package org.hito.project.paper.web;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The page and the API of pending work. */
-@NullMarked
-package org.hito.workflow.inbox.web;
-
-import org.jspecify.annotations.NullMarked;

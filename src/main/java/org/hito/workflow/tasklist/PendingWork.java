@@ -1,0 +1,147 @@
+package org.hito.workflow.tasklist;
+
+import java.time.Clock;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.hito.platform.BadInput;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.Cursor;
+import org.hito.platform.PageOf;
+import org.hito.workflow.deadline.Deadline;
+import org.hito.workflow.deadline.Deadlines;
+import org.hito.workflow.task.MyTasks;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Merges the current user's tasks and deadlines by due date. The cursor holds the position in each of the two lists. */
+@Component
+public class PendingWork {
+
+    private static final String TASK = "TASK";
+
+    /** @param position the cursor after this item in its own list */
+    private record Entry(PendingItem item, Cursor position) {}
+
+    private final MyTasks tasks;
+    private final Deadlines deadlines;
+    private final CommunityCalendar calendar;
+    private final Clock clock;
+
+    PendingWork(MyTasks tasks, Deadlines deadlines, CommunityCalendar calendar, Clock clock) {
+        this.tasks = tasks;
+        this.deadlines = deadlines;
+        this.calendar = calendar;
+        this.clock = clock;
+    }
+
+    public List<String> types() {
+        return Stream.concat(Stream.of(TASK), deadlines.pendingKinds().stream()).toList();
+    }
+
+    /** Validates the parameters of a request. */
+    public InboxFilter filter(
+            @Nullable String type,
+            @Nullable UUID initiative,
+            InboxFilter.@Nullable DueWithin due,
+            @Nullable String scope) {
+        if (type != null && !type.isEmpty() && !types().contains(type)) {
+            throw new BadInput("problem.bad-pending-type", String.join(", ", types()));
+        }
+        MyTasks.Scope.of(scope);
+        return new InboxFilter(Objects.toString(type, ""), initiative, due, Objects.toString(scope, ""));
+    }
+
+    public PageOf<PendingItem> page(InboxFilter filter, @Nullable String after, int limit) {
+        Cursor cursor = Objects.requireNonNullElse(Cursor.parse(after, 2), Cursor.of("", ""));
+        String afterTask = cursor.part(0);
+        String afterDeadline = cursor.part(1);
+        List<Entry> merged = byDueDate(tasks(filter, afterTask, limit + 1), deadlines(filter, afterDeadline, limit + 1))
+                .toList();
+        List<Entry> shown = merged.subList(0, Math.min(limit, merged.size()));
+        for (Entry entry : shown) {
+            if (entry.item().type().equals(TASK)) {
+                afterTask = entry.position().encoded();
+            } else {
+                afterDeadline = entry.position().encoded();
+            }
+        }
+        return new PageOf<>(
+                shown.stream().map(Entry::item).toList(),
+                merged.size() > limit ? Cursor.of(afterTask, afterDeadline).encoded() : null);
+    }
+
+    /** The first rows of the unfiltered list, without the tasks that the caller shows elsewhere. */
+    public List<PendingItem> mostUrgent(int limit, Predicate<MyTasks.TaskView> shownElsewhere) {
+        Stream<Entry> first = tasks.page(null, MyTasks.Scope.BOTH, null, limit).items().stream()
+                .filter(shownElsewhere.negate())
+                .map(it -> new Entry(item(it), it.cursor()));
+        return byDueDate(first, deadlines(new InboxFilter("", null, null, ""), "", limit))
+                .limit(limit)
+                .map(Entry::item)
+                .toList();
+    }
+
+    private static Stream<Entry> byDueDate(Stream<Entry> tasks, Stream<Entry> deadlines) {
+        return Stream.concat(tasks, deadlines)
+                .sorted(Comparator.comparing(
+                        it -> Objects.requireNonNullElse(it.item().due(), LocalDate.MAX)));
+    }
+
+    private Stream<Entry> tasks(InboxFilter filter, String after, int limit) {
+        if (!filter.type().isEmpty() && !filter.type().equals(TASK)) {
+            return Stream.empty();
+        }
+        LocalDate until = until(filter);
+        return tasks.page(filter.initiative(), MyTasks.Scope.of(filter.scope()), after, limit).items().stream()
+                .map(it -> new Entry(item(it), it.cursor()))
+                .takeWhile(it -> until == null || isDueBy(it.item(), until));
+    }
+
+    private static boolean isDueBy(PendingItem item, LocalDate day) {
+        return item.overdue() || (item.due() != null && !item.due().isAfter(day));
+    }
+
+    private Stream<Entry> deadlines(InboxFilter filter, String after, int limit) {
+        if (!filter.scope().isEmpty()) {
+            return Stream.empty();
+        }
+        var wanted = new Deadlines.Filter(
+                filter.type().isEmpty() ? null : filter.type(), filter.initiative(), until(filter));
+        return deadlines.pending(wanted, after, limit).stream().map(it -> new Entry(item(it), it.cursor()));
+    }
+
+    private @Nullable LocalDate until(InboxFilter filter) {
+        return filter.due() == null ? null : filter.due().lastDay(calendar.today());
+    }
+
+    private PendingItem item(MyTasks.TaskView task) {
+        Instant due = task.due();
+        return new PendingItem(
+                TASK,
+                task.id(),
+                task.name(),
+                task.about(),
+                due == null ? null : calendar.dayOf(due),
+                due != null && due.isBefore(clock.instant()),
+                task.assignee() != null,
+                "/tasks/" + task.id());
+    }
+
+    private static PendingItem item(Deadline it) {
+        return new PendingItem(
+                it.kind(),
+                it.id().toString(),
+                it.title(),
+                Objects.toString(it.initiativeName(), ""),
+                it.day(),
+                it.overdue(),
+                false,
+                it.path());
+    }
+}

@@ -1,0 +1,99 @@
+package org.hito.workflow.tasklist.web;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.InitiativeChoice;
+import org.hito.initiative.InitiativeChoices;
+import org.hito.initiative.Team;
+import org.hito.platform.CurrentActor;
+import org.hito.platform.PageLimit;
+import org.hito.platform.web.ListExport;
+import org.hito.workflow.tasklist.InboxFilter;
+import org.hito.workflow.tasklist.PendingItem;
+import org.hito.workflow.tasklist.PendingWork;
+import org.hito.workflow.tasklist.SavedView;
+import org.hito.workflow.tasklist.SavedViews;
+import org.hito.workflow.task.Awaited;
+import org.hito.workflow.task.Notices;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+
+/** Shows the current user's pending work. Notifications appear only above the unfiltered list. */
+@Controller
+class InboxPage {
+
+    private static final int NOTICES = 20;
+
+    private final PendingWork work;
+    private final SavedViews views;
+    private final Notices notices;
+    private final Awaited awaited;
+    private final InitiativeChoices choices;
+    private final Team team;
+    private final CurrentActor actor;
+
+    InboxPage(
+            PendingWork work,
+            SavedViews views,
+            Notices notices,
+            Awaited awaited,
+            InitiativeChoices choices,
+            Team team,
+            CurrentActor actor) {
+        this.work = work;
+        this.views = views;
+        this.notices = notices;
+        this.awaited = awaited;
+        this.choices = choices;
+        this.team = team;
+        this.actor = actor;
+    }
+
+    @GetMapping("/inbox")
+    String inbox(
+            @RequestParam(required = false) @Nullable String type,
+            @RequestParam(required = false) @Nullable UUID initiative,
+            @RequestParam(required = false) InboxFilter.@Nullable DueWithin due,
+            @RequestParam(required = false) @Nullable String scope,
+            @RequestParam(required = false) @Nullable String called,
+            @RequestParam(required = false) @Nullable String after,
+            Model model) {
+        InboxFilter filter = work.filter(type, initiative, due, scope);
+        InitiativeChoice choice = choices.seen(" AND " + InitiativeAccess.SEES_ANY, initiative, called);
+        Optional<String> only = choice.withTheOnly("/inbox");
+        if (only.isPresent()) {
+            return "redirect:" + only.get();
+        }
+        boolean filtered = !filter.query().isEmpty();
+        List<SavedView> saved = views.mine();
+        model.addAttribute("filter", filter);
+        model.addAttribute("filtered", filtered);
+        model.addAttribute("choice", choice);
+        model.addAttribute("types", work.types());
+        model.addAttribute("periods", InboxFilter.DueWithin.values());
+        model.addAttribute("views", saved);
+        model.addAttribute(
+                "view",
+                saved.stream()
+                        .filter(it -> it.query().equals(filter.query()))
+                        .findFirst()
+                        .orElse(null));
+        model.addAttribute(
+                "inTeam", team.fewOf(actor.person()).map(it -> !it.isEmpty()).orElse(true));
+        model.addAttribute("pending", work.page(filter, after, PageLimit.DEFAULT));
+        model.addAttribute("notices", filtered ? List.of() : notices.mine(NOTICES));
+        model.addAttribute("awaited", filtered ? List.of() : awaited.mine());
+        ListExport.offer(model, "tasks", next -> work.page(filter, next, PageLimit.MAX))
+                .column("title", PendingItem::title)
+                .column("pending-type", it -> ListExport.text("deadline.kind." + it.type()))
+                .column("description", PendingItem::about)
+                .column("due", PendingItem::due)
+                .column("overdue", PendingItem::overdue);
+        return "inbox/inbox";
+    }
+}

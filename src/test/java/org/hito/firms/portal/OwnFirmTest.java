@@ -1,0 +1,265 @@
+package org.hito.firms.portal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.delete;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
+
+import com.jayway.jsonpath.JsonPath;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.UUID;
+import org.hito.creation.phase.CreationScene;
+import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.identity.People;
+import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.Commitment;
+import org.hito.organisation.register.CommitmentKind;
+import org.hito.organisation.register.KnownFirm;
+import org.hito.organisation.register.Organisations;
+import org.hito.testing.Answer;
+import org.hito.testing.As;
+import org.hito.testing.HitoTest;
+import org.hito.testing.SendsTwice;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.test.web.servlet.MockMvc;
+import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/**
+ * Checks that a firm's contact is invited, can see and edit only that firm's data, and loses access when consent is
+ * withdrawn.
+ */
+@HitoTest
+@ExtendWith(SendsTwice.class)
+class OwnFirmTest {
+
+    private static final String PASSWORD = "tres gatos en Bello";
+
+    @Autowired
+    MockMvc mvc;
+
+    @Autowired
+    As as;
+
+    @Autowired
+    CreationScene scene;
+
+    @Autowired
+    ActorRegister register;
+
+    @Autowired
+    Organisations organisations;
+
+    @Autowired
+    People people;
+
+    @Autowired
+    TransactionTemplate transaction;
+
+    @Autowired
+    JdbcClient jdbc;
+
+    private Stage stage;
+    private String firm;
+    private String person;
+    private String contact;
+
+    @BeforeEach
+    void aContactOfAFirm() {
+        stage = scene.registered();
+        firm = firm("Telares " + UUID.randomUUID());
+        person = "Rosa " + UUID.randomUUID();
+        contact = contact("SERVICES");
+    }
+
+    private String firm(String name) {
+        transaction.executeWithoutResult(status -> register.tell(stage.initiative(), List.of(KnownFirm.named(name))));
+        return register.meant(stage.initiative(), name).orElseThrow().toString();
+    }
+
+    private String contact(String purpose) {
+        return JsonPath.read(
+                send(
+                        201,
+                        stage.director(),
+                        post("/api/actors/" + firm + "/contacts"),
+                        """
+                        {"data":{"name":"%s","mail":"rosa@ejemplo.org","purpose":"%s","obtained":"IN_WRITING","consentedOn":"2026-01-15","consented":true}}
+                        """
+                                .formatted(person, purpose)),
+                "$.id");
+    }
+
+    private UUID invited() {
+        String invitation = send(201, stage.director(), post("/api/contacts/" + contact + "/invitation"), null);
+        String token = JsonPath.<String>read(invitation, "$.path").split("token=")[1];
+        String password = "{\"token\":\"%s\",\"password\":\"%s\"}".formatted(token, PASSWORD);
+        Answer.of(mvc, 204, post("/api/new-password"), password);
+        Answer.of(mvc, 404, post("/api/new-password"), password);
+        String username = JsonPath.read(invitation, "$.contact.username");
+        assertThat(username).startsWith("telares");
+        return people.findByUsername(username).orElseThrow().id();
+    }
+
+    @Test
+    void it_reads_and_says_what_is_its_own() {
+        UUID rosa = invited();
+        send(
+                201,
+                stage.director(),
+                post("/api/initiatives/" + stage.initiative() + "/needs/questions"),
+                "{\"firm\":\"" + firm + "\"}");
+
+        String own = send(200, rosa, get("/api/firm"), null);
+        assertThat(JsonPath.<String>read(own, "$.id")).isEqualTo(firm);
+        assertThat(JsonPath.<List<String>>read(own, "$.initiatives[*].id"))
+                .containsExactly(stage.initiative().toString());
+        String question = JsonPath.read(own, "$.questions[0].id");
+        String needs = "/api/firm/initiatives/" + stage.initiative() + "/needs";
+        String said = send(201, rosa, post(needs), "{\"data\":{\"what\":\"Vender en Quito\",\"area\":\"MARKETS\"}}");
+        assertThat(JsonPath.<String>read(said, "$.source")).isEqualTo("FIRM");
+        assertThat(send(422, rosa, post(needs), "{\"data\":{\"what\":\"\"}}")).contains("\"field\":\"what\"");
+        send(
+                204,
+                rosa,
+                post("/api/firm/questions/" + question + "/answer"),
+                "{\"data\":{\"what\":\"Técnicos de telar\"}}");
+
+        String then = send(200, rosa, get("/api/firm"), null);
+        assertThat(JsonPath.<List<Object>>read(then, "$.questions")).isEmpty();
+        assertThat(JsonPath.<List<String>>read(then, "$.sections[?(@.topic == 'NEEDS')].lines[*].text"))
+                .containsExactlyInAnyOrder("Vender en Quito", "Técnicos de telar");
+        assertThat(Answer.of(mvc, 200, get("/firm").with(as.visitor(rosa)))).contains("Vender en Quito");
+        send(404, rosa, post("/api/firm/initiatives/" + scene.registered().initiative() + "/needs"), "{\"data\":{}}");
+    }
+
+    @Test
+    void it_sees_to_what_it_is_invited_and_may_change_its_mind() {
+        UUID rosa = invited();
+        String other = firm("Almacenes " + UUID.randomUUID());
+        String path = "/api/encounters/"
+                + JsonPath.read(
+                        send(
+                                201,
+                                stage.director(),
+                                post("/api/initiatives/" + stage.initiative() + "/encounters"),
+                                """
+                                {"data":{"kind":"FAIR","name":"Feria de telares","purpose":"Vender","agenda":"Toda la tarde",
+                                "place":"Bello","firstDay":"2199-03-01","guests":"ALL"}}
+                                """),
+                        "$.id");
+        String met = "{\"data\":{\"meetings\":[{\"one\":\"%s\",\"other\":\"%s\"}]}}".formatted(other, firm);
+        send(200, stage.director(), post(path + "/meetings"), met);
+
+        String asked = send(200, rosa, get("/api/firm"), null);
+        assertThat(JsonPath.<List<String>>read(asked, "$.encounters[*].standing"))
+                .containsExactly("INVITED");
+        assertThat(JsonPath.<List<String>>read(asked, "$.encounters[0].meetings[*].firm"))
+                .singleElement()
+                .asString()
+                .startsWith("Almacenes");
+        String answer = "/api/firm/questions/" + JsonPath.read(asked, "$.encounters[0].question") + "/answer";
+        send(204, rosa, post(answer), "{\"data\":{\"coming\":\"YES\",\"who\":\"Rosa y su hermana\"}}");
+        assertThat(Answer.of(mvc, 200, get("/firm").with(as.visitor(rosa))))
+                .contains(
+                        "Feria de telares",
+                        "1 mar 2199",
+                        "Rosa y su hermana",
+                        "Turno 1: Almacenes",
+                        "Cambiar la respuesta");
+
+        send(204, rosa, post(answer), "{\"data\":{\"coming\":\"NO\"}}");
+        String then = send(200, rosa, get("/api/firm"), null);
+        assertThat(JsonPath.<List<String>>read(then, "$.encounters[*].standing"))
+                .containsExactly("NOT_COMING");
+        assertThat(JsonPath.<List<Object>>read(then, "$.encounters[0].meetings"))
+                .isEmpty();
+
+        send(200, stage.director(), post(path + "/meetings"), met);
+        send(200, stage.director(), post(path + "/call-off"), "{\"data\":{\"grounds\":\"Se inundó la sede\"}}");
+        assertThat(Answer.of(mvc, 200, get("/firm").with(as.visitor(rosa))))
+                .contains("Se inundó la sede")
+                .doesNotContain("Turno 1");
+    }
+
+    @Test
+    void it_reads_of_its_networks_and_commitments() {
+        UUID rosa = invited();
+        send(
+                201,
+                stage.director(),
+                post("/api/initiatives/" + stage.initiative() + "/networks"),
+                """
+                {"data":{"name":"Red de hilo","purpose":"Comprar juntas","foundedOn":"2026-01-10","firms":["%s"],"rules":"Un voto cada una"}}
+                """
+                        .formatted(firm));
+        transaction.executeWithoutResult(status -> register.commitments(
+                stage.initiative(),
+                List.of(new Commitment(
+                        organisations.name(UUID.fromString(firm)),
+                        CommitmentKind.FEEDBACK,
+                        "Contar qué frena a las pequeñas",
+                        null,
+                        null,
+                        null,
+                        "Gerencia",
+                        LocalDate.of(2199, 1, 1)))));
+
+        assertThat(Answer.of(mvc, 200, get("/firm").with(as.visitor(rosa))))
+                .contains("Red de hilo", "Contar qué frena a las pequeñas")
+                .doesNotContain("/networks/", "/commitments");
+    }
+
+    /** More often than there are connections to the database: whatever is read gives its own back. */
+    @Test
+    void it_can_look_as_often_as_it_likes() {
+        UUID rosa = invited();
+        for (int times = 0; times < 10; times++) {
+            assertThat(JsonPath.<String>read(send(200, rosa, get("/api/me"), null), "$.firm.id"))
+                    .isEqualTo(firm);
+        }
+    }
+
+    @Test
+    void it_is_out_with_the_consent_and_forgotten_with_the_contact() {
+        UUID rosa = invited();
+        send(200, stage.director(), delete("/api/contacts/" + contact + "/invitation"), null);
+        send(401, rosa, get("/api/firm"), null);
+        send(201, stage.director(), post("/api/contacts/" + contact + "/invitation"), null);
+        send(200, rosa, get("/api/firm"), null);
+
+        send(200, stage.director(), post("/api/contacts/" + contact + "/withdraw"), null);
+        send(401, rosa, get("/api/firm"), null);
+        send(409, stage.director(), post("/api/contacts/" + contact + "/invitation"), null);
+        send(200, stage.director(), post("/api/contacts/" + contact + "/erase"), null);
+
+        assertThat(jdbc.sql("SELECT count(*) FROM person WHERE display_name = ? OR email = 'rosa@ejemplo.org'")
+                        .param(person)
+                        .query(Integer.class)
+                        .single())
+                .isZero();
+        assertThat(jdbc.sql("SELECT count(*) FROM audit_value v WHERE position(? IN v::text) > 0")
+                        .param(person)
+                        .query(Integer.class)
+                        .single())
+                .as("trail")
+                .isZero();
+    }
+
+    @Test
+    void only_the_director_invites_and_only_who_agreed_to_more_than_news() {
+        UUID other = scene.registered().director();
+        send(404, other, post("/api/contacts/" + contact + "/invitation"), null);
+        contact = contact("NEWS");
+        send(409, stage.director(), post("/api/contacts/" + contact + "/invitation"), null);
+    }
+
+    private String send(int status, UUID by, MockHttpServletRequestBuilder request, String body) {
+        return Answer.of(mvc, status, request.with(as.person(by)), body);
+    }
+}

@@ -1,0 +1,44 @@
+package org.hito.organisation.correction;
+
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.hito.annulment.RecordSample;
+import org.hito.creation.phase.CreationScene;
+import org.hito.finance.MoneyScene;
+
+/** An organisation with the wrong name. */
+class OrganisationSample implements RecordSample {
+
+    @Override
+    public String type() {
+        return "organisation";
+    }
+
+    @Override
+    public Mistake prepare(MoneyScene scene) {
+        Map<String, Object> organisation = Map.of("name", "Fundación Ensayo", "kind", "ACADEMIA");
+        return new Mistake(
+                () -> scene.submit(201, "/api/actors", organisation).path("id").asString(),
+                Map.of("name", "Fundación Verdadera"),
+                id -> "/actors/" + id,
+                "Fundación Ensayo",
+                "Fundación Verdadera");
+    }
+
+    @Override
+    public List<String> unchanged(MoneyScene scene) {
+        return List.of("/api/actors");
+    }
+
+    /** Every director maintains the register of organisations. */
+    @Override
+    public UUID stranger(MoneyScene scene) {
+        return scene.bean(CreationScene.class).person("admin", "ADMINISTRATOR");
+    }
+
+    @Override
+    public int strangerStatus() {
+        return 403;
+    }
+}
