@@ -8,7 +8,7 @@ import org.springframework.context.MessageSourceResolvable;
 /** Why a form cannot be used, as a message of {@link #BUNDLE}. */
 public record SchemaReason(String key, List<Object> arguments) implements MessageSourceResolvable {
 
-    public static final String BUNDLE = "i18n/form-check";
+    public static final String BUNDLE = "i18n/form";
 
     static SchemaReason of(String key, Object... arguments) {
         return new SchemaReason(key, List.of(arguments));

@@ -40,11 +40,7 @@ public record ModelFault(
     /** The check also runs on the command line, without an application context. */
     private static final MessageSource MESSAGES = MessageBundles.of(
             SchemaReason.BUNDLE,
-            "i18n/model-check",
-            "i18n/model-check-logic",
-            "i18n/model-check-steps",
-            "i18n/model-check-method",
-            "i18n/model-check-files");
+            "i18n/workflow");
 
     public static ModelFault error(String file, String element, String key, Object... arguments) {
         return new ModelFault(file, element, Severity.ERROR, key, List.of(arguments));

@@ -101,7 +101,7 @@ class ContactExportsTest {
 
     private static List<String> read(byte[] csv) {
         ResourceBundleMessageSource texts = new ResourceBundleMessageSource();
-        texts.setBasename("i18n/identity-invitation");
+        texts.setBasename("i18n/identity");
         texts.setDefaultEncoding("UTF-8");
         texts.setFallbackToSystemLocale(false);
         Mapping mapping =

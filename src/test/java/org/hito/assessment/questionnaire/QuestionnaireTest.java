@@ -147,7 +147,7 @@ class QuestionnaireTest {
 
     private static Questionnaire parse(String source) {
         ResourceBundleMessageSource texts = new ResourceBundleMessageSource();
-        texts.setBasename("i18n/questionnaire");
+        texts.setBasename("i18n/assessment");
         return QuestionnaireParser.parse(source, Map.of("grants", GRANTS), Set.of("ecei"), texts);
     }
 

@@ -51,7 +51,7 @@ class StatusTableTest {
     @EnumSource
     void everySignalHasARuleAndAText(Signal signal) {
         assertThat(level(signal, 100)).isIn(Level.AT_RISK, Level.OFF_TRACK);
-        assertThat(ResourceBundle.getBundle("i18n/health").keySet()).contains("health.reason." + signal);
+        assertThat(ResourceBundle.getBundle("i18n/dashboard").keySet()).contains("health.reason." + signal);
     }
 
     private static Level level(Signal signal, int extent) {

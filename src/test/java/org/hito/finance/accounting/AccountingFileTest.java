@@ -156,7 +156,7 @@ class AccountingFileTest {
 
     private static MessageSource texts() {
         ResourceBundleMessageSource texts = new ResourceBundleMessageSource();
-        texts.setBasenames("i18n/accounting", "i18n/import");
+        texts.setBasenames("i18n/finance", "i18n/spreadsheet");
         texts.setDefaultEncoding("UTF-8");
         texts.setFallbackToSystemLocale(false);
         return texts;

@@ -188,7 +188,7 @@ class FileSetTest {
 
     static Wording wording(Locale language) {
         ResourceBundleMessageSource messages = new ResourceBundleMessageSource();
-        messages.setBasenames("i18n/model-changes", "i18n/analysis");
+        messages.setBasenames("i18n/modelling", "i18n/assurance");
         messages.setDefaultEncoding(UTF_8.name());
         messages.setFallbackToSystemLocale(false);
         return new Wording(messages, language, key -> null, key -> key);

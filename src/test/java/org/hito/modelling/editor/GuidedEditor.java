@@ -30,7 +30,7 @@ public final class GuidedEditor {
     private SortedMap<String, byte[]> own = new TreeMap<>();
 
     public GuidedEditor() {
-        MessageSource messages = MessageBundles.of("i18n/model-editor");
+        MessageSource messages = MessageBundles.of("i18n/modelling");
         DraftTexts texts;
         try {
             texts = new DraftTexts(messages);

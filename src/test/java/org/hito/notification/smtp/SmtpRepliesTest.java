@@ -63,7 +63,7 @@ class SmtpRepliesTest {
 
     private static String explanation(FailureReason reason, Locale language) {
         return ResourceBundle.getBundle(
-                        "i18n.notification-smtp",
+                        "i18n.notification",
                         language,
                         ResourceBundle.Control.getNoFallbackControl(ResourceBundle.Control.FORMAT_PROPERTIES))
                 .getString("notification.failure." + reason);

@@ -19,7 +19,7 @@ final class TestExtracts {
     private static final ResourceBundleMessageSource TEXTS = new ResourceBundleMessageSource();
 
     static {
-        TEXTS.setBasename("i18n/business-base");
+        TEXTS.setBasename("i18n/results");
         TEXTS.setDefaultEncoding("UTF-8");
         TEXTS.setFallbackToSystemLocale(false);
     }

@@ -30,7 +30,7 @@ class DoubtfulValuesTest {
             """)
     void warnsOfAValueThatMayMeanSomethingElse(String unit, String cells, String warning) {
         MeasurementSchema schema = new MeasurementSchema(
-                MessageBundles.of("i18n/measurement-import"), List.of(TestIndicators.of("Ventas", unit)));
+                MessageBundles.of("i18n/results"), List.of(TestIndicators.of("Ventas", unit)));
         String text =
                 "Indicador,Fecha,Valor,Fuente\nVentas,2024,8,Censo\nVentas,2025," + cells + "\nDescargado de un portal";
 

@@ -34,7 +34,7 @@ import org.springframework.core.io.ClassPathResource;
 
 /** Files and layouts give the values that they mean, and so does the text that their preview returns. */
 class MeasurementTableTest {
-    private static final MessageSource TEXTS = MessageBundles.of("i18n/measurement-import");
+    private static final MessageSource TEXTS = MessageBundles.of("i18n/results");
 
     private final SheetReader reader = new SheetReader();
     private final MeasurementSchema schema = new MeasurementSchema(
@@ -436,7 +436,7 @@ class MeasurementTableTest {
 
     @Test
     void describes_the_readings_of_a_number_by_their_size() {
-        MessageSource texts = MessageBundles.of("i18n/import");
+        MessageSource texts = MessageBundles.of("i18n/spreadsheet");
         LocaleContextHolder.setLocale(Locale.forLanguageTag("es"));
         try {
             assertThat(text("Ventas;2025;6.164").openQuestions().get(0).options())

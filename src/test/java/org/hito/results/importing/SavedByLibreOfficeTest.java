@@ -21,7 +21,7 @@ class SavedByLibreOfficeTest {
         String name = "libreoffice-merged-quarters." + extension;
         byte[] content = new ClassPathResource("spreadsheets/" + name).getContentAsByteArray();
         MeasurementSchema schema = new MeasurementSchema(
-                MessageBundles.of("i18n/measurement-import"),
+                MessageBundles.of("i18n/results"),
                 List.of(TestIndicators.of("Exportaciones", "USD"), TestIndicators.of("Ahorro en compras", "%")));
 
         Mapping mapping = Mapping.of(schema, List.of(new SheetReader().open(name, content)), Answers.NONE);

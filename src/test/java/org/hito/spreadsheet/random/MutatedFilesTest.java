@@ -33,7 +33,7 @@ import org.springframework.core.io.ClassPathResource;
 /** A damaged file gives a result or a clear error, from its bytes up to the values of a measurement import. */
 class MutatedFilesTest {
 
-    private static final MessageSource TEXTS = MessageBundles.of("i18n/measurement-import");
+    private static final MessageSource TEXTS = MessageBundles.of("i18n/results");
     private static final List<Indicator> INDICATORS =
             List.of(TestIndicators.of("Exportaciones", "USD"), TestIndicators.of("Ahorro en compras", "%"));
 

@@ -26,7 +26,7 @@ class RandomTablesTest {
 
     private static final int TABLES = Integer.getInteger("tables", Depth.of(100, 400));
     private static final long FIRST_SEED = Long.getLong("tables.seed", 0);
-    private static final MessageSource TEXTS = MessageBundles.of("i18n/measurement-import");
+    private static final MessageSource TEXTS = MessageBundles.of("i18n/results");
 
     @Test
     void everyTableGivesItsOwnValuesAndMostNeedNoQuestion() throws IOException {
