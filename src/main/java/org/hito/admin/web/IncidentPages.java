@@ -41,7 +41,7 @@ class IncidentPages {
         model.addAttribute(
                 "assignees",
                 all.stream().anyMatch(it -> it.may().contains("reassign")) ? assignees.people() : List.of());
-        return "upkeep/incidents";
+        return "admin/incidents";
     }
 
     /** Redirects to the list if the user reloads the response to a form. */

@@ -27,6 +27,6 @@ class SolvedAlarmPages {
                 "alarms",
                 Stream.concat(alarms.standing().stream(), alarms.all().stream()).toList());
         model.addAttribute("records", alarms.ofRecords());
-        return "upkeep/solved-alarms";
+        return "admin/solved-alarms";
     }
 }

@@ -135,7 +135,7 @@ class DecisionsOfProof {
                             ? null
                             : ReadablePages.history(new AuditStream(last.stream()), language) + "#" + last.seq());
             return templates
-                    .process("proof/decision", new Context(language, values))
+                    .process("assurance/proof/decision", new Context(language, values))
                     .getBytes(UTF_8);
         });
     }

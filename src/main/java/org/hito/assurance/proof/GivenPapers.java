@@ -192,7 +192,7 @@ class GivenPapers {
                                             files.get(it.id().toString())))
                                     .toList());
             return templates
-                    .process("proof/paper", new Context(language, values))
+                    .process("assurance/proof/paper", new Context(language, values))
                     .getBytes(UTF_8);
         });
     }

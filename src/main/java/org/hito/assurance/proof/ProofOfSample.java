@@ -193,7 +193,7 @@ public class ProofOfSample {
             values.put("to", moments.day(asked.to()));
             values.put("lines", lines);
             return templates
-                    .process("proof/sample", new Context(language, values))
+                    .process("assurance/proof/sample", new Context(language, values))
                     .getBytes(UTF_8);
         });
     }

@@ -145,7 +145,7 @@ class ReadablePages {
             values.put("checkpoint", checkpoint);
             values.put("excerpt", contents.excerpt());
             return templates
-                    .process("proof/index", new Context(language, values))
+                    .process("assurance/proof/index", new Context(language, values))
                     .getBytes(UTF_8);
         });
     }

@@ -105,7 +105,7 @@ public class ReportPaper {
                 "logo", logos.asAddress(community.logo()),
                 "period", period,
                 "parts", parts);
-        return new PdfSheet("report/report-paper", values, language, UUID.randomUUID(), clock.instant());
+        return new PdfSheet("dashboard/report/report-paper", values, language, UUID.randomUUID(), clock.instant());
     }
 
     private PaperPart summary(Report report) {

@@ -61,6 +61,6 @@ class CouncilsPage {
         model.addAttribute(
                 "councilNames", bodies.names(latest.stream().map(Minutes::body).toList()));
         model.addAttribute("initiatives", rows.worstFirst(initiatives.first(StartPage.RATED_INITIATIVES)));
-        return "portfolio/councils";
+        return "dashboard/councils";
     }
 }

@@ -72,7 +72,7 @@ class HomePage {
                                             it.entry().stream(), it.entry().seq())))
                             .toList());
         }
-        return "portfolio/home";
+        return "dashboard/home";
     }
 
     /** Whether the user has no initiative, council or group yet, and no role with a start page of its own. */

@@ -78,7 +78,7 @@ class InitiativePage {
                                 .findFirst()
                                 .orElse(null)
                         : null);
-        return "portfolio/initiative";
+        return "dashboard/initiative";
     }
 
     private List<BesideOverview.Line> beside(Initiative initiative) {
@@ -93,6 +93,6 @@ class InitiativePage {
         model.addAttribute("initiative", frames.of(initiative));
         model.addAttribute("rounds", overview.rounds(initiative.id()));
         model.addAttribute("conditions", overview.conditions(initiative.id()));
-        return "portfolio/council";
+        return "dashboard/council";
     }
 }

@@ -52,7 +52,7 @@ class InitiativesPage {
                 .column("reasons", it -> it.health(), it -> it.reasons().stream()
                         .map(Health.Reason::text)
                         .toList());
-        return "portfolio/initiatives";
+        return "dashboard/initiatives";
     }
 
     private static boolean namesOnly(PageOf<InitiativeList.Row> page) {

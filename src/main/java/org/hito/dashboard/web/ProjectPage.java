@@ -85,7 +85,7 @@ class ProjectPage {
         model.addAttribute("readsLedger", !spent.items().isEmpty() && team.readsConfidential(project.initiative()));
         model.addAttribute("receipts", receipts(project, spent.items()));
         model.addAttribute("maySpend", commands.permits(RecordSpending.class, project));
-        return "portfolio/project";
+        return "dashboard/project";
     }
 
     @GetMapping("/history")
@@ -96,7 +96,7 @@ class ProjectPage {
         String path = "/initiatives/" + project.initiative() + "/history/";
         model.addAttribute("lines", folded.lines(page.items(), it -> path + it.seq()));
         model.addAttribute("next", page.next());
-        return "portfolio/project-history";
+        return "dashboard/project-history";
     }
 
     @GetMapping({"/diagram", "/diagram/{process}"})
@@ -104,7 +104,7 @@ class ProjectPage {
         Project project = visible(id);
         shown(project, model);
         model.addAttribute("shown", diagrams.show(diagrams.of(project), process));
-        return "portfolio/project-diagram";
+        return "dashboard/project-diagram";
     }
 
     /** Renders the panel beside the diagram, or a full page if JavaScript is off. */
@@ -119,7 +119,7 @@ class ProjectPage {
         shown(project, model);
         model.addAttribute("back", "/projects/" + project.id() + "/diagram/" + process);
         model.addAttribute("step", diagrams.step(diagrams.of(project), process, element));
-        return fragment == null ? "portfolio/step" : "portfolio/step :: panel(step=${step}, level=2)";
+        return fragment == null ? "dashboard/step" : "dashboard/step :: panel(step=${step}, level=2)";
     }
 
     /** Returns the names of the expenses' evidence files, by id. */

@@ -55,7 +55,7 @@ public class InteractionsOfFirm implements AboutOrganisation {
                 .toList();
     }
 
-    /** For the fragment {@code business/interaction :: quick-form}. */
+    /** For the fragment {@code organisation/interaction :: quick-form}. */
     public QuickForm quickForm(Organisation organisation) {
         List<Initiative> writable = organisations.initiatives(organisation).stream()
                 .filter(it -> access.sight(it) == InitiativeAccess.Sight.TEAM

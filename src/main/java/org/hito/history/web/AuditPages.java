@@ -61,7 +61,7 @@ public class AuditPages {
     @GetMapping
     String streams(@RequestParam(required = false) @Nullable String after, Model model) {
         model.addAttribute("streams", desk.streams(after, PageLimit.DEFAULT).map(this::line));
-        return "portfolio/audit";
+        return "history/audit";
     }
 
     private Line line(TrailDesk.Line it) {
@@ -121,7 +121,7 @@ public class AuditPages {
         model.addAttribute(
                 "lines",
                 page.items().stream().map(it -> HistoryLine.of(it, it.path())).toList());
-        return "portfolio/audit-system";
+        return "history/audit-system";
     }
 
     /** Shows an entry of a stream that has no history page of its own. */

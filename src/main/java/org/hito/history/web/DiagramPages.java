@@ -33,7 +33,7 @@ class DiagramPages {
         Initiative initiative = access.visible(Ids.ofInitiative(id));
         model.addAttribute("initiative", frames.of(initiative));
         model.addAttribute("shown", diagrams.show(diagrams.of(initiative), process));
-        return "portfolio/diagram";
+        return "history/diagram";
     }
 
     /** Renders the panel beside the diagram, or a full page if JavaScript is off. */
@@ -48,6 +48,6 @@ class DiagramPages {
         model.addAttribute("initiative", frames.of(initiative));
         model.addAttribute("back", "/initiatives/" + initiative.id() + "/diagram/" + process);
         model.addAttribute("step", diagrams.step(diagrams.of(initiative), process, element));
-        return fragment == null ? "portfolio/step" : "portfolio/step :: panel(step=${step}, level=2)";
+        return fragment == null ? "dashboard/step" : "dashboard/step :: panel(step=${step}, level=2)";
     }
 }

@@ -58,7 +58,7 @@ class EntryPages {
         model.addAttribute(
                 "cut",
                 told.entry().event().equals("task.submitted") && !form && data != null && data.containsKey("process"));
-        return "portfolio/history-entry";
+        return "history/history-entry";
     }
 
     /**

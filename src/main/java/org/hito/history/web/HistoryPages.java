@@ -76,7 +76,7 @@ class HistoryPages {
                 .column("date", it -> it.at())
                 .column("person", it -> it.who())
                 .column("description", it -> it.text());
-        return "portfolio/history";
+        return "history/history";
     }
 
     @GetMapping("/{seq}")

@@ -70,6 +70,6 @@ class LatelyPage {
                 .column("initiative", it -> it.initiative())
                 .column("person", it -> it.line().who())
                 .column("description", it -> it.line().text());
-        return "portfolio/lately";
+        return "history/lately";
     }
 }

@@ -65,7 +65,7 @@ class EditorHomePages {
                 .addAttribute("ownFiles", files.stream().filter(FileLine::own).toList())
                 .addAttribute("maxTitle", MAX_TITLE)
                 .addAttribute("problems", releases.problems(release));
-        return "model-editor/home";
+        return "modelling/editor/home";
     }
 
     private static Collector<FileLine, ?, Map<String, List<FileLine>>> byFolder() {

@@ -37,7 +37,7 @@ import tools.jackson.databind.node.ObjectNode;
 @Controller
 class GuidedChangePages {
 
-    private static final String VIEW = "model-editor/change";
+    private static final String VIEW = "modelling/editor/change";
 
     private final Drafts drafts;
     private final DraftTexts texts;
@@ -78,7 +78,7 @@ class GuidedChangePages {
                                 .filter(it -> it.file().equals(name))
                                 .toList())
                 .addAttribute("problems", releases.problems(release));
-        return "model-editor/elements";
+        return "modelling/editor/elements";
     }
 
     @GetMapping("/model-releases/{id}/edit/change")

@@ -61,7 +61,7 @@ class PreviewPages {
                 .ifPresent(schema -> model.addAttribute(
                         "form",
                         FormView.of(schema, JsonNodeFactory.instance.objectNode(), List.of(), messages, locale)));
-        return "model-editor/preview";
+        return "modelling/editor/preview";
     }
 
     /** The parameters start with an underscore, so that they cannot collide with the form's fields. */
@@ -87,7 +87,7 @@ class PreviewPages {
             model.addAttribute("form", typed.again(errors, messages, locale))
                     .addAttribute("accepted", check && errors.isEmpty());
         });
-        return "model-editor/preview";
+        return "modelling/editor/preview";
     }
 
     private static boolean needsInitiative(FormField field) {

@@ -97,7 +97,7 @@ class VisualEditorPages {
                                     .map(it -> new FormOption(it.expression(), it.label()))
                                     .toList());
         }
-        return "model-editor/editor";
+        return "modelling/editor/editor";
     }
 
     /** Answers with the draft's problems and the file's new version. */
@@ -116,7 +116,7 @@ class VisualEditorPages {
         DraftFile changed = texts.withEnglish(file.withContent(content.getBytes(UTF_8)), parseTexts(english));
         drafts.save(release, changed);
         describe(release, changed, model);
-        return "model-editor/parts :: check";
+        return "modelling/editor/parts :: check";
     }
 
     private void describe(ModelRelease release, DraftFile file, Model model) {

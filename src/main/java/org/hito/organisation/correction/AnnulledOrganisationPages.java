@@ -27,6 +27,6 @@ class AnnulledOrganisationPages {
     String list(@RequestParam(required = false) @Nullable String after, Model model) {
         organisations.mustBeRead();
         model.addAttribute("page", annulments.page(null, Organisations.AMENDABLE.name(), after, PageLimit.DEFAULT));
-        return "actor/annulled";
+        return "organisation/annulled";
     }
 }

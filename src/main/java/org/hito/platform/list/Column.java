@@ -111,7 +111,7 @@ public final class Column<T> {
     }
 
     /**
-     * Lets a fragment with the row as its only parameter draw the cell, for example {@code business/needs :: answer}. In the title
+     * Lets a fragment with the row as its only parameter draw the cell, for example {@code firms/needs :: answer}. In the title
      * column the fragment follows the title.
      */
     public Column<T> drawnBy(String templateAndFragment) {

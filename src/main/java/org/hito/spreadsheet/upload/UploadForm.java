@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.ui.Model;
 
-/** Handles the form of the fragment {@code import/parts :: upload} for an importer's controller. */
+/** Handles the form of the fragment {@code spreadsheet/parts :: upload} for an importer's controller. */
 @Component
 public class UploadForm {
 

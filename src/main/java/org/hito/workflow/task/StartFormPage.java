@@ -42,7 +42,7 @@ import tools.jackson.databind.node.ObjectNode;
 @Component
 public class StartFormPage {
 
-    private static final String PAGE = "inbox/start-form";
+    private static final String PAGE = "workflow/start-form";
     private static final String WARNED = "_warned";
     private static final String ANYWAY = "inbox.start-form.anyway";
     private static final String TOPIC = "_topic";

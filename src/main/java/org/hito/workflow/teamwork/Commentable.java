@@ -3,7 +3,7 @@ package org.hito.workflow.teamwork;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Declares a kind of record that a team can comment on. Its page includes the fragment {@code inbox/comments :: latest}. */
+/** Declares a kind of record that a team can comment on. Its page includes the fragment {@code workflow/comments :: latest}. */
 public interface Commentable {
 
     /** The permanent path segment in {@code /comments/{kind}/{id}}. */

@@ -95,7 +95,7 @@ class ReportPaperTest {
                 List.of(PaperPart.of("Resumen", List.of(), "", List.of(table))));
 
         return printer.print(new PdfSheet(
-                "report/report-paper", values, Locale.forLanguageTag("es"), UUID.randomUUID(), Instant.EPOCH));
+                "dashboard/report/report-paper", values, Locale.forLanguageTag("es"), UUID.randomUUID(), Instant.EPOCH));
     }
 
     private static List<Cell> cells(String... texts) {

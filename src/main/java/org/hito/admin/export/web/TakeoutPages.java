@@ -25,7 +25,7 @@ class TakeoutPages {
     @GetMapping("/community/export")
     String offer(Model model) {
         model.addAttribute("kept", everything.prepared().orElse(null));
-        return "upkeep/export";
+        return "admin/export";
     }
 
     @PostMapping("/community/export")

@@ -57,7 +57,7 @@ class InvitationListPages {
     @GetMapping
     String blank() {
         people.require(Role.ADMINISTRATOR);
-        return "identity/invitation-list-new";
+        return "admin/invitation-list-new";
     }
 
     @PostMapping
@@ -75,7 +75,7 @@ class InvitationListPages {
         if (!upload.mapping().settled()) {
             return new ModelAndView("redirect:" + Upload.columnsPath(id));
         }
-        return new ModelAndView("identity/invitation-list", "list", lists.read(upload))
+        return new ModelAndView("admin/invitation-list", "list", lists.read(upload))
                 .addObject("summary", MappingSummary.of(upload.mapping()))
                 .addObject("byMail", invitations.byMail());
     }
@@ -97,7 +97,7 @@ class InvitationListPages {
             redirect.addFlashAttribute("notice", "identity.list.sent");
             return new ModelAndView("redirect:/invitations");
         }
-        return new ModelAndView("identity/invitation-links", "links", byHand)
+        return new ModelAndView("admin/invitation-links", "links", byHand)
                 .addObject("mailed", sent.size() - byHand.size())
                 .addObject(
                         "here",

@@ -86,7 +86,7 @@ class KeepingPages {
         model.addAttribute("mayChange", mayChange);
         model.addAttribute("q", q);
         model.addAttribute("met", mayChange ? overview.met(q) : List.of());
-        return "keeping/retention";
+        return "admin/retention";
     }
 
     /** Redirects to the retention page if the user reloads the response to one of these forms. */
@@ -123,7 +123,7 @@ class KeepingPages {
         model.addAttribute(
                 "hindrance", hindrance.map(ProblemException::getMessage).orElse(null));
         model.addAttribute("mayHold", commands.permits(SetRetentionHold.class, None.NONE));
-        return "keeping/erasure";
+        return "admin/erasure";
     }
 
     private static UUID of(String id) {

@@ -18,6 +18,6 @@ class SetupWarningPages {
     @GetMapping("/setup-warnings")
     String show(Model model) {
         model.addAttribute("setupWarnings", warnings.all());
-        return "upkeep/setup-warnings";
+        return "admin/setup-warnings";
     }
 }

@@ -116,7 +116,7 @@ class CluePages {
                                 it.day(),
                                 it.firm()))
                         .toList());
-        return "portfolio/audit-clues";
+        return "assurance/audit-clues";
     }
 
     @GetMapping("/audit/clues.csv")

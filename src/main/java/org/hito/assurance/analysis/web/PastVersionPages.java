@@ -53,7 +53,7 @@ class PastVersionPages {
             page.addAttribute("things", versions.all(kind));
             page.addAttribute("kinds", Kind.values());
             page.addAttribute("kind", kind);
-            return "portfolio/versions";
+            return "assurance/versions";
         }
         Shown shown = versions.show(of.strip(), with);
         Version other = shown.other();
@@ -65,7 +65,7 @@ class PastVersionPages {
         page.addAttribute("shown", shown);
         page.addAttribute("notes", notes(shown.changes(), false, locale));
         page.addAttribute("removed", notes(shown.changes(), true, locale));
-        return "portfolio/version";
+        return "assurance/version";
     }
 
     @GetMapping("/versions/source")

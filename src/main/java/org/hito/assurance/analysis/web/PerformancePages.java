@@ -85,7 +85,7 @@ class PerformancePages {
                 shown.stream().map(it -> new AnnotatedDiagram(it, notes(it))).toList());
         page.addAttribute("stepRows", rows(shown, ReleaseMetrics::steps, StepMetrics::element));
         page.addAttribute("pathRows", rows(shown, ReleaseMetrics::paths, PathMetrics::flow));
-        return "portfolio/performance";
+        return "assurance/performance";
     }
 
     /** Sorted by name. An auditor may have chosen an initiative without being on its team. */

@@ -78,7 +78,7 @@ class TimePages {
                 shown.lines().stream()
                         .map(it -> note(it, shown, base + "/cases?model=" + shown.model() + "&element="))
                         .toList());
-        return "portfolio/times";
+        return "assurance/times";
     }
 
     /** The individual executions behind the statistics, longest first. */
@@ -94,7 +94,7 @@ class TimePages {
         page.addAttribute("initiative", asked.initiative() == null ? null : frames.of(asked.initiative()));
         page.addAttribute("back", base(asked) + "?model=" + asked.process());
         page.addAttribute("name", times.models().get(asked.process()));
-        return "portfolio/times-cases";
+        return "assurance/times-cases";
     }
 
     @GetMapping({ALL + ".csv", OF_ONE + ".csv"})

@@ -67,9 +67,9 @@ class FindingPages {
         list.status("status", FindingStatus.class, FindingRow::status)
                 .sql("'FINDING_' || status")
                 .filter()
-                .drawnBy("finding/findings :: status");
+                .drawnBy("assurance/findings :: status");
         list.empty("checkbox", "finding.none", "finding.none.text").addTo(model);
-        return "finding/findings";
+        return "assurance/findings";
     }
 
     /** The names of the status badges. */
@@ -109,7 +109,7 @@ class FindingPages {
                         && audits
                         && it.status() != Finding.Status.CLOSED
                         && people.find(it.owner()).filter(PersonView::enabled).isEmpty());
-        return "finding/finding";
+        return "assurance/finding";
     }
 
     /** Redirects to the finding if the user reloads the response to one of these forms. */

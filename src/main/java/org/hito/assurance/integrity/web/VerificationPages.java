@@ -41,7 +41,7 @@ class VerificationPages {
         model.addAttribute("initiative", frame);
         model.addAttribute("integrity", integrity);
         model.addAttribute("differences", words.lines(integrity.differences()));
-        return "portfolio/verification";
+        return "assurance/verification";
     }
 
     @GetMapping("/audit/verification")
@@ -61,6 +61,6 @@ class VerificationPages {
                                 repaired.stream())
                         .toList());
         model.addAttribute("differences", words.lines(result.differences()));
-        return "portfolio/audit-verification";
+        return "assurance/audit-verification";
     }
 }

@@ -50,7 +50,7 @@ class OfferProof {
         model.addAttribute(
                 "kept", shelf.find(people.current().id(), paths.about).orElse(null));
         model.addAttribute("program", proofs.program());
-        return "proof/offer";
+        return "assurance/proof/offer";
     }
 
     String make(Paths paths, Proof proof) {

@@ -43,7 +43,7 @@ class SamplePages {
         model.addAttribute("asked", asked);
         model.addAttribute("most", DecisionSample.MOST);
         model.addAttribute("drawn", asked.seed().isEmpty() ? null : sample.draw(asked));
-        return "portfolio/audit-sample";
+        return "assurance/audit-sample";
     }
 
     @GetMapping("/api/audit/sample")

@@ -57,6 +57,6 @@ class TrailSearchPages {
                 .column("date", it -> it.at())
                 .column("person", it -> it.who())
                 .column("description", it -> it.text());
-        return "portfolio/audit-search";
+        return "assurance/audit-search";
     }
 }

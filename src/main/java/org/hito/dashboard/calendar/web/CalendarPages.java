@@ -91,7 +91,7 @@ class CalendarPages {
         model.addAttribute("next", day != null && found.size() > seen + most ? String.valueOf(seen + most) : null);
         model.addAttribute("since", addresses.since().orElse(null));
         offerExport(model, day == null ? shown.atDay(1) : day, day == null ? shown.atEndOfMonth() : day);
-        return "portfolio/calendar";
+        return "dashboard/calendar";
     }
 
     private void offerExport(Model model, LocalDate from, LocalDate to) {

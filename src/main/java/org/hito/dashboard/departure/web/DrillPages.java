@@ -30,6 +30,6 @@ class DrillPages {
         model.addAttribute("institutions", answer.institutions());
         model.addAttribute("drill", answer.drill());
         model.addAttribute("asked", institution.strip());
-        return "portfolio/drill";
+        return "dashboard/drill";
     }
 }

@@ -59,7 +59,7 @@ class GoalPages {
                 "annulled",
                 annulments.page(null, "goal", null, PageLimit.DEFAULT).items());
         model.addAttribute("mayAdd", commands.permits(AddGoal.class, None.NONE));
-        return "goal/list";
+        return "dashboard/goal/list";
     }
 
     @GetMapping("/goals/{id}")
@@ -68,7 +68,7 @@ class GoalPages {
         addProgress(report.page(goal, after, INITIATIVES), after, model);
         model.addAttribute("goal", goal);
         model.addAttribute("may", commands.may(goal));
-        return "goal/goal";
+        return "dashboard/goal/goal";
     }
 
     @GetMapping("/initiatives/{id}/goals")
@@ -77,7 +77,7 @@ class GoalPages {
         model.addAttribute("initiative", frames.of(initiative));
         model.addAttribute("progress", report.of(List.of(initiative)));
         model.addAttribute("mayLink", team.permission(initiative).isGranted());
-        return "goal/of-initiative";
+        return "dashboard/goal/of-initiative";
     }
 
     private static void addProgress(PageOf<GoalProgress> page, @Nullable String after, Model model) {

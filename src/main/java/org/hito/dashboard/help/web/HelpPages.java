@@ -30,7 +30,7 @@ class HelpPages {
     String help(@RequestParam(required = false) @Nullable Guide guide, Locale locale, Model model) {
         if (guide == null) {
             model.addAttribute("guides", Guide.values());
-            return "help/index";
+            return "dashboard/help/index";
         }
         List<Topic> topics = guide.topics().stream()
                 .map(it -> "help." + guide.slug() + "." + it)
@@ -40,7 +40,7 @@ class HelpPages {
                 .toList();
         model.addAttribute("guide", guide);
         model.addAttribute("topics", topics);
-        return "help/guide";
+        return "dashboard/help/guide";
     }
 
     @GetMapping("/help/glossary")
@@ -50,7 +50,7 @@ class HelpPages {
                 .sorted(Comparator.comparing(Term::name, Collator.getInstance(locale)))
                 .toList();
         model.addAttribute("terms", terms);
-        return "help/glossary";
+        return "dashboard/help/glossary";
     }
 
     private String text(String key, Locale locale) {

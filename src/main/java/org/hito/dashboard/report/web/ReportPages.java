@@ -38,7 +38,7 @@ class ReportPages {
         if (initiatives.page(filter, null, FEW).next() == null) {
             response.setHeader("Location", report);
             response.setStatus(HttpServletResponse.SC_SEE_OTHER);
-            return "report/making";
+            return "dashboard/report/making";
         }
         progress.begin();
         // the browser stays on this page during and after the download
@@ -49,6 +49,6 @@ class ReportPages {
     @GetMapping("/cockpit/report/progress")
     String progress(Model model) {
         model.addAttribute("percent", progress.percent());
-        return "report/making";
+        return "dashboard/report/making";
     }
 }

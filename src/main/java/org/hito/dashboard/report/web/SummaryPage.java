@@ -94,7 +94,7 @@ class SummaryPage {
                         .toList()));
         model.addAttribute("complete", preview.complete());
         model.addAttribute("today", calendar.today());
-        return "report/summary";
+        return "dashboard/report/summary";
     }
 
     private void addComments(GatherReport.Preview preview, Model model) {

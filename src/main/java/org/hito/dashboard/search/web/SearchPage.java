@@ -66,7 +66,7 @@ class SearchPage {
         GlobalSearch.Results results = search.find(q, type, limit);
         model.addAttribute("groups", results.groups());
         model.addAttribute("corrected", results.corrected());
-        return "portfolio/search";
+        return "dashboard/search";
     }
 
     @GetMapping("/api/search")

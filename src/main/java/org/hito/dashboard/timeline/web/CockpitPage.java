@@ -70,6 +70,6 @@ class CockpitPage {
                 "lateOnes", lines.stream().filter(it -> it.lateBy() > 0).count());
         model.addAttribute("next", page.next());
         model.addAttribute("whole", after == null && page.next() == null);
-        return "portfolio/cockpit";
+        return "dashboard/cockpit";
     }
 }

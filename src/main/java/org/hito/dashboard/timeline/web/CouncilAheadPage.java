@@ -28,6 +28,6 @@ class CouncilAheadPage {
         CouncilAhead.Part part = ahead.part(after, PageLimit.DEFAULT);
         model.addAttribute("councils", part.councils());
         model.addAttribute("next", part.next());
-        return "portfolio/council-ahead";
+        return "dashboard/council-ahead";
     }
 }

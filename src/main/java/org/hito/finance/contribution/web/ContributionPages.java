@@ -67,7 +67,7 @@ class ContributionPages {
                 !told.annulled() && team.permission(contribution.initiative()).isGranted());
         model.addAttribute("stopped", projects.frozen(contribution).orElse(null));
         movements(told).addTo(model);
-        return "actor/contribution";
+        return "finance/contribution";
     }
 
     private RecordList<MovementJson> movements(ContributionJson told) {
@@ -79,7 +79,7 @@ class ContributionPages {
                 .heading("funding.concept")
                 .searched()
                 .link(it -> "/movements/" + it.id())
-                .drawnBy("actor/contribution :: details");
+                .drawnBy("finance/contribution :: details");
         list.text("payee", MovementJson::payee).searched().exportOnly();
         list.money("received", it -> it.kind() == Movement.Kind.RECEIVED ? it.amount() : null, it -> told.currency())
                 .total();
@@ -91,7 +91,7 @@ class ContributionPages {
         list.text("budgetLine", MovementJson::budgetLine).searched().exportOnly();
         list.text("evidence", MovementJson::evidence)
                 .heading("funding.evidence")
-                .drawnBy("actor/contribution :: evidence")
+                .drawnBy("finance/contribution :: evidence")
                 .unsorted()
                 .pageOnly();
         return list.empty("funding.movements.none");

@@ -78,7 +78,7 @@ class ChargePages {
                 .addTo(model);
         settled.readAhead(page.items().stream().map(Charge::initiative).toList());
         model.addAttribute("sums", charges.sums(filter));
-        return "actor/charges";
+        return "finance/charges";
     }
 
     private static void columns(RecordList<Charge> list, boolean acrossInitiatives) {
@@ -104,7 +104,7 @@ class ChargePages {
         list.label("status", ChargeStatus.class, Charge::status)
                 .sql("status")
                 .filter()
-                .drawnBy("actor/charges :: progress");
+                .drawnBy("finance/charges :: progress");
     }
 
     @GetMapping("/{id}")
@@ -121,6 +121,6 @@ class ChargePages {
         model.addAttribute("annulled", charges.annulledPayments(charge));
         model.addAttribute(
                 "mayCorrect", team.memberPermission(charge.initiative()).isGranted());
-        return "actor/charge";
+        return "finance/charge";
     }
 }

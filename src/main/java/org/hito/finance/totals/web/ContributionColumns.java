@@ -43,16 +43,16 @@ final class ContributionColumns {
         list.text("in-kind", ContributionJson::inKind).exportOnly();
         list.money("amount", ContributionJson::amount, ContributionJson::currency)
                 .heading("funding.promised")
-                .drawnBy("actor/funding :: pledged");
+                .drawnBy("finance/funding :: pledged");
         list.money("received", ContributionJson::received, ContributionJson::currency);
         list.money("spent", ContributionJson::spent, ContributionJson::currency)
                 .heading("funding.spent")
-                .drawnBy("actor/funding :: spent");
+                .drawnBy("finance/funding :: spent");
         list.money("balance", ContributionJson::balance, ContributionJson::currency)
                 .pageOnly();
         list.text("currency", ContributionJson::currency).exportOnly();
         list.date("due", ContributionJson::due).exportOnly();
-        list.label("status", ContributionStatus.class, ContributionJson::status).drawnBy("actor/funding :: progress");
+        list.label("status", ContributionStatus.class, ContributionJson::status).drawnBy("finance/funding :: progress");
         list.flag("overdue", ContributionJson::late).filter().exportOnly();
         list.date("pledged-on", ContributionJson::pledgedOn).exportOnly();
         list.number("written-off", ContributionJson::writtenOff).exportOnly();

@@ -73,6 +73,6 @@ class FundingPages {
         model.addAttribute("services", services.of(initiative.id()));
         model.addAttribute("recorded", team.records(initiative));
         ContributionColumns.list(lists, all).addTo(model);
-        return "actor/funding";
+        return "finance/funding";
     }
 }

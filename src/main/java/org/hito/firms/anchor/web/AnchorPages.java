@@ -63,7 +63,7 @@ class AnchorPages {
                 .column("firm", it -> it.firm().name())
                 .column("firms", it -> it.firms())
                 .column("yearly", it -> it.yearly());
-        return "business/anchors";
+        return "firms/anchors";
     }
 
     @GetMapping("/anchors/{id}")
@@ -76,6 +76,6 @@ class AnchorPages {
                 "people", people.all(versions.stream().map(AnchorFirm::person).toList()));
         model.addAttribute("initiative", frames.of(last.initiative()));
         model.addAttribute("records", commands.permits(ChangeAnchor.class, last));
-        return "business/anchor";
+        return "firms/anchor";
     }
 }

@@ -48,7 +48,7 @@ class AttendanceImportPages {
         importer.permission(event).require();
         model.addAttribute("event", event);
         model.addAttribute("uploadPath", importer.uploadPath(event.id()));
-        return "business/attendance-upload";
+        return "firms/attendance-upload";
     }
 
     @NotACommand(value = NotACommand.Reason.UPLOAD, api = "POST /api/encounters/{id}/attendance-imports")
@@ -70,7 +70,7 @@ class AttendanceImportPages {
         model.addAttribute("fileName", upload.fileName());
         model.addAttribute("summary", MappingSummary.of(upload.mapping()));
         model.addAttribute("attendance", matcher.preview(upload, event));
-        return "business/attendance";
+        return "firms/attendance";
     }
 
     private static UUID of(String id) {

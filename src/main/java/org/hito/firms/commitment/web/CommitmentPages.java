@@ -44,7 +44,7 @@ class CommitmentPages {
                         "organisation", it -> it.by().name())
                 .searched()
                 .link(it -> "/actors/" + it.by().id())
-                .drawnBy("business/commitments :: anchor");
+                .drawnBy("firms/commitments :: anchor");
         list.text("description", it -> it.commitment().description())
                 .searched()
                 .unsorted()
@@ -56,15 +56,15 @@ class CommitmentPages {
         list.label("kind", CommitmentKind.class, it -> it.commitment().kind())
                 .heading("commitment.promised")
                 .filter()
-                .drawnBy("business/commitments :: promise")
+                .drawnBy("firms/commitments :: promise")
                 .pageOnly();
         list.status("status", CommitmentStanding.class, FollowedCommitment::standing)
                 .filter()
-                .drawnBy("business/commitments :: result");
+                .drawnBy("firms/commitments :: result");
         if (!all.isEmpty() && commands.permits(CheckCommitments.class, all.get(0))) {
-            list.buttons("business/commitments :: record");
+            list.buttons("firms/commitments :: record");
         }
         list.empty("heart-handshake", "commitment.none", "commitment.none.text").addTo(model);
-        return "business/commitments";
+        return "firms/commitments";
     }
 }

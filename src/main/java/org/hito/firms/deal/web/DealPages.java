@@ -61,12 +61,12 @@ class DealPages {
         list.money("amount", Deal::amount, Deal::currency).total();
         list.text("currency", Deal::currency).exportOnly();
         if (mayRecord) {
-            list.buttons("business/deals :: correct");
+            list.buttons("firms/deals :: correct");
         }
         list.records("deal", initiative.id(), Deal::id)
                 .writable(mayRecord)
                 .empty("deals.none")
                 .addTo(model);
-        return "business/deals";
+        return "firms/deals";
     }
 }

@@ -85,7 +85,7 @@ class EncounterPages {
         model.addAttribute("results", rows);
         model.addAttribute("currencies", currencies(rows));
         list(all).records("event", initiative, Encounter::id).addTo(model);
-        return "business/encounters";
+        return "firms/encounters";
     }
 
     /** The values of {@link Encounters#standing}, in the order in which an event passes through them. */
@@ -111,7 +111,7 @@ class EncounterPages {
         list.date("end", Encounter::lastDay).exportOnly();
         list.status("status", EventStanding.class, it -> EventStanding.valueOf(encounters.standing(it)))
                 .filter()
-                .drawnBy("business/encounters :: standing");
+                .drawnBy("firms/encounters :: standing");
         return list.empty("calendar-event", "encounter.none", "encounter.none.text");
     }
 
@@ -156,6 +156,6 @@ class EncounterPages {
         model.addAttribute("corrects", commands.permits(RecordDeal.class, it));
         model.addAttribute("changed", changes.of(it.id()));
         model.addAttribute("tasks", tasks.about(it.id().toString()));
-        return "business/encounter";
+        return "firms/encounter";
     }
 }

@@ -57,7 +57,7 @@ class DirectoryPages {
                 "mayWithdraw",
                 !found.items().isEmpty()
                         && commands.permits(WithdrawListing.class, found.items().get(0)));
-        return "business/directory";
+        return "firms/directory";
     }
 
     /** Today only, because an earlier date would show withdrawn listings. */
@@ -74,6 +74,6 @@ class DirectoryPages {
         model.addAttribute("q", q);
         model.addAttribute("own", reader);
         model.addAttribute("mayPublish", commands.permits(PublishOwnListing.class, reader));
-        return "business/directory-own";
+        return "firms/directory-own";
     }
 }

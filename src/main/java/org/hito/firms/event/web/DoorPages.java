@@ -69,7 +69,7 @@ class DoorPages {
                 encounters.begun(it).isGranted()
                         ? null
                         : calendar.startOf(it.firstDay()).toEpochMilli());
-        return "business/door";
+        return "firms/door";
     }
 
     /** Receives the marks that a phone stored offline, as JSON within the browser session. */

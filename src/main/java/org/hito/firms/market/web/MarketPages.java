@@ -89,7 +89,7 @@ class MarketPages {
                 .caption("business.abroad.firms-by-market")
                 .empty("world", "business.abroad.none", "business.abroad.none.text")
                 .addTo(model);
-        return "business/markets";
+        return "firms/markets";
     }
 
     /** The market with the most firms comes first. */

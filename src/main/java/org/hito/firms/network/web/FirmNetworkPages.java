@@ -67,7 +67,7 @@ class FirmNetworkPages {
                 .heading("firm-network.name")
                 .searched()
                 .link(it -> "/networks/" + it.id())
-                .drawnBy("business/networks :: standing");
+                .drawnBy("firms/networks :: standing");
         list.text("purpose", FirmNetwork::purpose).searched().unsorted().below(name);
         list.date("start", FirmNetwork::foundedOn).exportOnly();
         list.number("firms", it -> it.current().size()).heading("firm-network.members");
@@ -87,7 +87,7 @@ class FirmNetworkPages {
         list.records("network", initiative, FirmNetwork::id)
                 .empty("users-group", "firm-network.none", "firm-network.none.text")
                 .addTo(model);
-        return "business/networks";
+        return "firms/networks";
     }
 
     @GetMapping("/networks/{id}")
@@ -103,20 +103,20 @@ class FirmNetworkPages {
         List<String> may = commands.may(network);
         model.addAttribute("may", may);
         events(network).writable(may.contains("record")).addTo(model);
-        return "business/network";
+        return "firms/network";
     }
 
     private RecordList<FirmNetwork.Event> events(FirmNetwork network) {
         RecordList<FirmNetwork.Event> list = lists.of("events", network.events());
         list.label("kind", NetworkEventKind.class, FirmNetwork.Event::kind)
                 .filter()
-                .drawnBy("business/network :: details");
+                .drawnBy("firms/network :: details");
         list.date("date", FirmNetwork.Event::day).filter();
         list.text("description", FirmNetwork.Event::words).searched().exportOnly();
         list.text("firms", it -> it.firms().stream().map(Need.Firm::name).toList())
                 .searched()
                 .unsorted()
-                .drawnBy("business/network :: firms");
+                .drawnBy("firms/network :: firms");
         list.money("amount", FirmNetwork.Event::amount, it -> "COP").total();
         return list.records("network-event", network.initiative(), FirmNetwork.Event::id)
                 .caption("firm-network.done")

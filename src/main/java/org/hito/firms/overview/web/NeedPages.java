@@ -89,7 +89,7 @@ class NeedPages {
                                 .toList()
                         : List.of());
         list.writable(records).addTo(model);
-        return "business/needs";
+        return "firms/needs";
     }
 
     private RecordList<Need> list(UUID initiative, @Nullable UUID firm) {
@@ -109,7 +109,7 @@ class NeedPages {
         list.status("status", NeedStanding.class, Need::standing)
                 .sql("standing")
                 .filter("standing")
-                .drawnBy("business/needs :: answer");
+                .drawnBy("firms/needs :: answer");
         list.text("response", Need::answer, it -> it.name()).exportOnly();
         list.money("gained", NeedPages::gained, it -> "COP")
                 .heading("business.need.gained")
@@ -139,7 +139,7 @@ class NeedPages {
         model.addAttribute("recorder", name(need.person()));
         model.addAttribute(
                 "answerer", need.answer() == null ? null : name(need.answer().person()));
-        return "business/need";
+        return "firms/need";
     }
 
     private @Nullable String name(@Nullable UUID person) {

@@ -50,7 +50,7 @@ import tools.jackson.databind.node.ObjectNode;
 class OwnFirmPages {
 
     private static final String HOME = "redirect:/firm";
-    private static final String FORM = "business/own-form";
+    private static final String FORM = "firms/own-form";
 
     private final OwnFirm firm;
     private final Initiatives initiatives;
@@ -100,7 +100,7 @@ class OwnFirmPages {
                                 initiatives.get(it.question().initiative()).name(),
                                 it.told()))
                         .toList());
-        return "business/own";
+        return "firms/own";
     }
 
     @TodayOnly

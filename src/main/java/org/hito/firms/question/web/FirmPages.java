@@ -31,7 +31,7 @@ import tools.jackson.databind.node.ObjectNode;
 @RequestMapping("/firms/{secret}")
 class FirmPages {
 
-    private static final String PAGE = "business/firm";
+    private static final String PAGE = "firms/firm";
 
     private final FirmLinks links;
     private final TaskBrowserForm browser;
@@ -89,7 +89,7 @@ class FirmPages {
     String stop(@PathVariable String secret, HttpServletResponse response, Model model) {
         model.addAttribute("still", links.stop(secret) ? secret : null);
         alone(response);
-        return "business/firm-stopped";
+        return "firms/firm-stopped";
     }
 
     private String show(

@@ -83,7 +83,7 @@ class DeliveryPages {
                 "outside",
                 deliver.outside(
                         service, firms.items().stream().map(Organisation::id).toList()));
-        return "actor/choose-firm";
+        return "firms/choose-firm";
     }
 
     @PostMapping("/deliver")
@@ -97,7 +97,7 @@ class DeliveryPages {
             return "redirect:/services/" + service.id();
         });
         if (model.getAttribute("refused") instanceof ServiceAlreadyGiven) {
-            model.addAttribute("beside", "actor/service :: ask");
+            model.addAttribute("beside", "firms/service :: ask");
             model.addAttribute("service", service);
             model.addAttribute("firm", request.getParameter("firm"));
         }

@@ -32,7 +32,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 @Controller
 class ServicePages {
 
-    private static final String LIST = "actor/services";
+    private static final String LIST = "firms/services";
 
     private final Services services;
     private final OnceInAWindow window;
@@ -81,7 +81,7 @@ class ServicePages {
                 .sql("name")
                 .searched()
                 .link(it -> "/services/" + it.id())
-                .drawnBy("actor/services :: retired");
+                .drawnBy("firms/services :: retired");
         Column<ClusterService> provider = list.text("initiative", ClusterService::initiativeName)
                 .sql("initiative_name")
                 .below(name);
@@ -117,13 +117,13 @@ class ServicePages {
         model.addAttribute("recorded", mayRecord);
         model.addAttribute("over", initiative.status() == InitiativeStatus.CLOSED);
         deliveries(service).writable(mayRecord).addTo(model);
-        return "actor/service";
+        return "firms/service";
     }
 
     private RecordList<ServiceDelivery> deliveries(ClusterService service) {
         RecordList<ServiceDelivery> list = lists.of("deliveries", services.deliveriesOf(service));
         list.text("firm", ServiceDelivery::firm).sql("firm").searched().link(it -> "/actors/" + it.organisation());
-        list.date("date", ServiceDelivery::day).title().sql("day").filter().drawnBy("actor/service :: override");
+        list.date("date", ServiceDelivery::day).title().sql("day").filter().drawnBy("firms/service :: override");
         Column<ServiceDelivery> price = list.money(
                         "price",
                         it -> it.price() == null ? null : it.price().amount(),

@@ -139,7 +139,7 @@ class CommunityPages {
         Map<String, List<Community.Settled>> parts = settled.stream()
                 .sorted(Comparator.comparing(Community.Settled::part))
                 .collect(Collectors.groupingBy(Community.Settled::section, LinkedHashMap::new, Collectors.toList()));
-        return new ModelAndView("community/community")
+        return new ModelAndView("identity/community")
                 .addObject("parts", parts)
                 .addObject("typed", typed)
                 .addObject("saved", fields(language, settled))

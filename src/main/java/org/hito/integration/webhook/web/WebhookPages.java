@@ -52,7 +52,7 @@ class WebhookPages {
     @GetMapping
     String list(Model model) {
         model.addAttribute("webhooks", webhooks.all());
-        return "webhook/list";
+        return "integration/webhook/list";
     }
 
     @GetMapping("/{id}")
@@ -66,7 +66,7 @@ class WebhookPages {
         model.addAttribute("log", webhooks.log(webhook, state, after, PageLimit.DEFAULT));
         model.addAttribute("state", state);
         model.addAttribute("states", DeliveryState.values());
-        return "webhook/show";
+        return "integration/webhook/show";
     }
 
     @GetMapping("/new")
@@ -129,7 +129,7 @@ class WebhookPages {
         model.addAttribute("input", input);
         model.addAttribute("formats", WebhookFormat.values());
         model.addAttribute("eventTypes", eventTypes.names());
-        return "webhook/form";
+        return "integration/webhook/form";
     }
 
     private String form(Webhook webhook, WebhookChange input, Model model) {
@@ -140,7 +140,7 @@ class WebhookPages {
         Set<String> options = new TreeSet<>(eventTypes.names());
         options.addAll(EditWebhook.selectedTypes(webhook));
         model.addAttribute("eventTypes", options);
-        return "webhook/form";
+        return "integration/webhook/form";
     }
 
     private String showSecret(WebhookSecret secret, Model model) {

@@ -41,6 +41,6 @@ class BulkMigrationPages {
         model.addAttribute("items", queue.items(source.id(), after, PageLimit.DEFAULT));
         model.addAttribute("mayRehearse", commands.permits(RehearseBulkMigration.class, source));
         model.addAttribute("mayMigrate", commands.permits(StartBulkMigration.class, source));
-        return "migration/bulk";
+        return "modelling/migration/bulk";
     }
 }

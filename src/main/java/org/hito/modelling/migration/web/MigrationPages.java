@@ -63,7 +63,7 @@ class MigrationPages {
         model.addAttribute("active", releases.active());
         model.addAttribute("outdated", outdated.existsIn(subject.id()));
         model.addAttribute("mayMigrate", commands.permits(MigrateInitiative.class, subject));
-        return "migration/initiative";
+        return "modelling/migration/initiative";
     }
 
     /** The report is not stored, so this page does not redirect. */

@@ -53,7 +53,7 @@ class WorkbookPages {
     @GetMapping("/initiatives/{id}/arrival/workbook")
     String later(@PathVariable String id, Model model) {
         model.addAttribute("shown", access.importable(Ids.ofInitiative(id)));
-        return "creation/past-file";
+        return "onboarding/past-file";
     }
 
     @PostMapping("/initiatives/{id}/arrival/workbook")
@@ -86,7 +86,7 @@ class WorkbookPages {
                 preview.faults().isEmpty() && upload.scope() == null
                         ? importer.values(mapping, preview.data())
                         : List.of());
-        return "creation/arrival-preview";
+        return "onboarding/arrival-preview";
     }
 
     @PostMapping("/imports/initiative/{id}")

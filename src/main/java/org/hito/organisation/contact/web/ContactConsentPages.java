@@ -40,7 +40,7 @@ class ContactConsentPages {
         model.addAttribute("firm", organisations.name(contact.organisation()));
         model.addAttribute("consentText", texts.getMessage(contact.text(), LocaleContextHolder.getLocale()));
         model.addAttribute("secret", secret);
-        return "actor/consent";
+        return "organisation/consent";
     }
 
     @NotACommand(value = NotACommand.Reason.SECRET_LINK, api = "POST /api/contacts/{id}/withdraw")

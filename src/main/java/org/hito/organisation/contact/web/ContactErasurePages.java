@@ -51,7 +51,7 @@ class ContactErasurePages {
         model.addAttribute("grounds", Ground.values());
         model.addAttribute("hindrance", erase.mayErase(contact) ? null : "problem.role-needed.ADMINISTRATOR");
         model.addAttribute("mayHold", people.current().has(Role.ADMINISTRATOR));
-        return "keeping/erasure";
+        return "admin/erasure";
     }
 
     /** Redirects to the organisation if the user reloads the form's response. */

@@ -41,7 +41,7 @@ class ContactPages {
         model.addAttribute(
                 "link", ServletUriComponentsBuilder.fromCurrentContextPath().toUriString() + made.path());
         model.addAttribute("organisation", organisations.get(made.contact().organisation()));
-        return "actor/contact-link";
+        return "organisation/contact-link";
     }
 
     /** Redirects to the contacts if the user reloads that response or switches its language. */

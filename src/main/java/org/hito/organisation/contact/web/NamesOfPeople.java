@@ -22,6 +22,6 @@ class NamesOfPeople {
     @GetMapping("/contacts/names")
     String names(@RequestParam(defaultValue = "") String q, Model model) {
         model.addAttribute("found", people.found(q, SHOWN));
-        return "actor/people";
+        return "organisation/people";
     }
 }

@@ -39,7 +39,7 @@ enum ParticipantList {
                 .heading("actor.name")
                 .searched()
                 .link(it -> "/actors/" + it.organisation())
-                .drawnBy("actor/participant-cells :: anchor");
+                .drawnBy("organisation/participant-cells :: anchor");
         Column<ParticipantRow> kind = list.label("kind", ActorKind.class, ParticipantRow::kind)
                 .ifAbsent("actor.kind.unknown")
                 .filter();
@@ -52,10 +52,10 @@ enum ParticipantList {
                         .below(kind),
                 list.status("status", ParticipantStatus.class, ParticipantRow::status)
                         .filter()
-                        .drawnBy("actor/participant-cells :: status"),
+                        .drawnBy("organisation/participant-cells :: status"),
                 list.time("date", ParticipantRow::proposedAt)
                         .heading("actor.enrolment.asked")
-                        .drawnBy("actor/participant-cells :: enrolment"));
+                        .drawnBy("organisation/participant-cells :: enrolment"));
     }
 
     private static List<Column<ParticipantRow>> organisationExport(

@@ -108,7 +108,7 @@ class ParticipantPages {
         view.of(lists, rows.stream().filter(it -> !anchorsOnly || it.anchor()).toList(), municipalities)
                 .filter(PageFilter.checkbox("anchor", "participants.anchors-only"))
                 .addTo(model);
-        return "actor/participants";
+        return "organisation/participants";
     }
 
     /** Returns the rows, and adds the rest of the page to the model. */

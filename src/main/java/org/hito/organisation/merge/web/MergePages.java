@@ -62,7 +62,7 @@ class MergePages {
         Duplicates.Progress progress = duplicates.compareSome();
         model.addAttribute("progress", progress);
         model.addAttribute("pairs", progress.waiting() > 0 ? List.of() : duplicates.pairs());
-        return "actor/duplicates";
+        return "organisation/duplicates";
     }
 
     /** @param with the organisation that would be merged away */
@@ -119,7 +119,7 @@ class MergePages {
         model.addAttribute("oneInitiatives", organisations.initiatives(one));
         model.addAttribute("otherInitiatives", organisations.initiatives(other));
         model.addAttribute("identities", initiatives.all(enrolments.identities(one.id(), other.id())));
-        return "actor/merge";
+        return "organisation/merge";
     }
 
     private Organisation find(String id) {

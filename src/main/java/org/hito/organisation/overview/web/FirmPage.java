@@ -108,7 +108,7 @@ class FirmPage {
         model.addAttribute("kept", commands.permits(RegisterOrganisation.class, None.NONE));
         addTimeline(organisation, query, model);
         initiatives.addTo(model, organisation);
-        return "actor/organisation";
+        return "organisation/organisation";
     }
 
     private void addTimeline(Organisation organisation, TimelineQuery query, Model model) {

@@ -51,6 +51,6 @@ class OrganisationPages {
         model.addAttribute("sizes", FirmSize.values());
         model.addAttribute("choices", choices);
         model.addAttribute("kept", commands.permits(RegisterOrganisation.class, None.NONE));
-        return "actor/organisations";
+        return "organisation/organisations";
     }
 }

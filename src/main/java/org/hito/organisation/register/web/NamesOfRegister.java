@@ -40,6 +40,6 @@ class NamesOfRegister {
                         .filter(it -> !identified || it.taxId() != null)
                         .limit(SHOWN)
                         .toList());
-        return "actor/names";
+        return "organisation/names";
     }
 }

@@ -74,7 +74,7 @@ class ImportPages {
         model.addAttribute("joined", scope == null ? null : enrolment.authorised(scope));
         model.addAttribute("uploadPath", importer.uploadPath(scope));
         model.addAttribute("last", imports.last().orElse(null));
-        return "actor/import-new";
+        return "organisation/import-new";
     }
 
     @NotACommand(value = NotACommand.Reason.UPLOAD, api = "POST /api/actor-imports")
@@ -126,7 +126,7 @@ class ImportPages {
         model.addAttribute("consentWays", ConsentWay.values());
         model.addAttribute("sample", imports.sample(read, SAMPLE));
         model.addAttribute("similar", imports.similar(read, null, SIMILAR).items());
-        return "actor/import";
+        return "organisation/import";
     }
 
     private static @Nullable UUID scope(@Nullable String initiative) {

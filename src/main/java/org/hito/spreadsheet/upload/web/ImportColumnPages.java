@@ -83,7 +83,7 @@ class ImportColumnPages {
     @TodayOnly
     @GetMapping("/progress")
     String progress() {
-        return "import/progress :: running";
+        return "spreadsheet/progress :: running";
     }
 
     private Importer importerOf(UUID upload) {
@@ -102,7 +102,7 @@ class ImportColumnPages {
                         .toList());
         model.addAttribute("problems", mapping.awaitsBlock() ? List.of() : mapping.problems());
         model.addAttribute("unanswered", submitted && !mapping.awaitsBlock() ? mapping.openQuestions() : List.of());
-        return "import/columns";
+        return "spreadsheet/columns";
     }
 
     /** The block is chosen in a form of its own. */

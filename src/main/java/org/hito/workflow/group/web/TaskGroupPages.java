@@ -28,7 +28,7 @@ class TaskGroupPages {
     String all(Model model) {
         model.addAttribute("groups", directory.all());
         model.addAttribute("mayCreate", commands.permits(CreateTaskGroup.class, None.NONE));
-        return "inbox/task-groups";
+        return "workflow/task-groups";
     }
 
     @GetMapping("/task-groups/{id}")
@@ -36,6 +36,6 @@ class TaskGroupPages {
         TaskGroup group = directory.find(Target.NONE.with("id", id));
         model.addAttribute("group", directory.view(group));
         model.addAttribute("mayChange", commands.permits(ChangeTaskGroup.class, group));
-        return "inbox/task-group";
+        return "workflow/task-group";
     }
 }

@@ -30,7 +30,7 @@ class HandOverPages {
     String form(@PathVariable String id, Model model) {
         model.addAttribute("colleagues", handOver.colleagues(id));
         model.addAttribute("task", tasks.view(id));
-        return "inbox/hand-over";
+        return "workflow/hand-over";
     }
 
     @PostMapping("/tasks/{id}/hand-over")

@@ -81,13 +81,13 @@ class TaskPages {
             ObjectNode data = FormData.overlay(handed.schema(), handed.data(), handed.initial());
             show(model, shown, handed, data, List.of(), locale);
         }
-        return "inbox/task";
+        return "workflow/task";
     }
 
     @GetMapping("/tasks/{id}/diagram")
     String diagram(@PathVariable String id, Model model) {
         model.addAttribute("shown", taskPage.show(id));
-        return "inbox/task-diagram";
+        return "workflow/task-diagram";
     }
 
     /**
@@ -171,7 +171,7 @@ class TaskPages {
             Locale locale) {
         ObjectNode data = FormBody.edit(handed.schema(), typed, handed.initial());
         show(model, shown, handed, FormData.overlay(handed.schema(), data, handed.initial()), errors, locale);
-        return "inbox/task";
+        return "workflow/task";
     }
 
     /** Receives the draft that the page saves automatically. */

@@ -94,6 +94,6 @@ class InboxPage {
                 .column("description", PendingItem::about)
                 .column("due", PendingItem::due)
                 .column("overdue", PendingItem::overdue);
-        return "inbox/inbox";
+        return "workflow/inbox";
     }
 }

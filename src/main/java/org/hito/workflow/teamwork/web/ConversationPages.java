@@ -135,6 +135,6 @@ class ConversationPages {
         model.addAttribute("subject", subject);
         model.addAttribute("initiative", frames.of(subject.initiative()));
         model.addAttribute("conversation", comments.conversation(subject, after));
-        return "inbox/thread";
+        return "workflow/thread";
     }
 }

@@ -38,12 +38,12 @@ class TeamCommentPages {
                 .sql("subject_title")
                 .searched()
                 .link(TeamComment::thread);
-        list.text("comment", TeamComment::text).title().sql("text").searched().drawnBy("inbox/comments :: mentions");
+        list.text("comment", TeamComment::text).title().sql("text").searched().drawnBy("workflow/comments :: mentions");
         list.records("comment", initiative, TeamComment::id)
                 .writable(comments.mayWrite(initiative))
                 .selectable(it -> comments.mayAnnul(initiative, it.author()))
                 .empty("comment.none")
                 .addTo(model);
-        return "inbox/comments";
+        return "workflow/comments";
     }
 }

@@ -81,7 +81,7 @@ class TodoPages {
                 .action("todo.complete", "/todos/complete")
                 .writable(true)
                 .addTo(model);
-        return "inbox/todos-created";
+        return "workflow/todos-created";
     }
 
     @GetMapping("/initiatives/{id}/todos")
@@ -96,13 +96,13 @@ class TodoPages {
                 .action(done ? "todo.reopen" : "todo.complete", done ? "/todos/reopen" : "/todos/complete")
                 .writable(mayAdd)
                 .addTo(model);
-        return "inbox/todos";
+        return "workflow/todos";
     }
 
     private RecordList<Todo> list(SqlSource<Todo> source, boolean acrossInitiatives) {
         LocalDate today = calendar.today();
         RecordList<Todo> list = lists.of("todos", source);
-        list.text("title", Todo::title).sql("title").searched().link(Todo::path).drawnBy("inbox/todo :: recurrence");
+        list.text("title", Todo::title).sql("title").searched().link(Todo::path).drawnBy("workflow/todo :: recurrence");
         Column<Todo> initiative = list.text("initiative", Todo::initiativeName).sql("initiative_name");
         if (!acrossInitiatives) {
             initiative.exportOnly();
@@ -136,6 +136,6 @@ class TodoPages {
         model.addAttribute(
                 "firmName", firm == null ? null : records.titles(List.of(firm)).get(firm));
         model.addAttribute("may", commands.may(todo));
-        return "inbox/todo";
+        return "workflow/todo";
     }
 }
