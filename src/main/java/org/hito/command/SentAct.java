@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param until the date on which the action ends automatically, if it has one
  * @param others unknown keys
  */
+@Schema(name = "SentAct")
 public record SentAct(
         @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String grounds,
         @Schema(format = "date") @Nullable String until,

@@ -13,6 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param beside keys other than {@code data}, which are not allowed
  */
+@Schema(name = "SentForm")
 public record SentForm(
         @Schema(requiredMode = RequiredMode.REQUIRED, description = "The answers, by the keys of the form") @Nullable
                 ObjectNode data,

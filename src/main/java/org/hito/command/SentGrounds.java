@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param others unknown keys
  */
+@Schema(name = "SentGrounds")
 public record SentGrounds(
         @Nullable String grounds, @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
         implements ExtraKeys {

@@ -1,4 +1,5 @@
 package org.hito.demo;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import java.time.Instant;
 import java.time.LocalDate;
@@ -47,6 +48,7 @@ class DemoCalendar {
     }
 
     /** @param order breaks ties between steps that are due at the same moment */
+    @Schema(name = "Waiting")
     private record Waiting(int order, String name, Way way, Due due) {
 
         boolean alone() {

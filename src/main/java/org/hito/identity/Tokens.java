@@ -1,4 +1,5 @@
 package org.hito.identity;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import java.time.Clock;
 import java.time.Duration;
@@ -70,6 +71,7 @@ public class Tokens {
     public record Made(UUID id, @Secret String token, Instant expiresAt) {}
 
     /** @param topics null for every topic, and for scopes other than WORKER */
+    @Schema(name = "Listed")
     public record Listed(
             UUID id,
             @Nullable String name,

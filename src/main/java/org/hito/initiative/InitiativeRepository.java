@@ -1,4 +1,5 @@
 package org.hito.initiative;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import java.time.LocalDate;
 import java.util.Collection;
@@ -13,6 +14,7 @@ interface InitiativeRepository extends ListCrudRepository<Initiative, UUID> {
     @Query("SELECT * FROM initiative WHERE id = :id FOR UPDATE")
     Optional<Initiative> findLocked(UUID id);
 
+    @Schema(name = "Named")
     record Named(UUID id, String name) {}
 
     @Query("SELECT id, name FROM initiative WHERE id IN (:ids)")

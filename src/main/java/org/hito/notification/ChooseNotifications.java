@@ -1,4 +1,5 @@
 package org.hito.notification;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -38,6 +39,7 @@ public class ChooseNotifications
      * @param language es or en; null leaves it unchanged
      * @param kinds AT_ONCE, DAILY or NEVER by kind; other kinds are unchanged
      */
+    @Schema(name = "Wanted")
     public record Wanted(@Nullable String language, @Nullable Map<String, String> kinds) {}
 
     private final Choices choices;

@@ -1,4 +1,5 @@
 package org.hito.notification;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -48,6 +49,7 @@ public class MailQueue implements MeterBinder {
      * @param untold the number of events whose mails are not written yet
      * @param lastError the error of the latest failed mail
      */
+    @Schema(name = "MailStanding")
     public record MailStanding(
             @Nullable String door,
             String from,

@@ -1,4 +1,5 @@
 package org.hito.admin.backup;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -74,6 +75,7 @@ public class Backups {
      * @param failure why the last attempt failed, as logged
      * @param late whether a backup is overdue
      */
+    @Schema(name = "BackupStanding")
     public record BackupStanding(
             boolean wanted,
             String folder,

@@ -43,6 +43,7 @@ public record PeopleList(
      *
      * @param words the first text in the row
      */
+    @Schema(name = "SumOfList")
     public record SumOfList(int line, String words) {}
 
     /**

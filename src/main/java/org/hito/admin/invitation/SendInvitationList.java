@@ -1,4 +1,5 @@
 package org.hito.admin.invitation;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.ArrayList;
@@ -39,6 +40,7 @@ public class SendInvitationList
     public record Mailing(UUID list, String language) {}
 
     /** @param batch the id with which the import of the whole list is annulled */
+    @Schema(name = "InvitedOfList")
     public record InvitedOfList(String displayName, PersonInvitations.Sent sent, @JsonProperty("import") UUID batch) {}
 
     private final PeopleImporter lists;

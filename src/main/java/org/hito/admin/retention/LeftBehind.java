@@ -1,4 +1,5 @@
 package org.hito.admin.retention;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import java.time.Instant;
 import java.util.List;
@@ -20,6 +21,7 @@ public class LeftBehind {
     private static final int MOST = 30;
 
     /** @param due the due date, or null */
+    @Schema(name = "Waiting")
     public record Waiting(String name, @Nullable Instant due) {}
 
     private final InboxTasks tasks;

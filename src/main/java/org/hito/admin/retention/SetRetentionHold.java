@@ -30,6 +30,7 @@ public class SetRetentionHold implements InputCommand<None, SetRetentionHold.New
     public record NewHold(
             @Nullable UUID about, @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String grounds) {}
 
+    @Schema(name = "MadeHold")
     public record MadeHold(UUID id) {}
 
     private final CaseHolds holds;

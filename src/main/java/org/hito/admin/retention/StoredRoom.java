@@ -1,4 +1,5 @@
 package org.hito.admin.retention;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -22,6 +23,7 @@ public class StoredRoom {
      * @param days the age in days at which the data are removed automatically, or null for never
      * @param gone the last cleanup, or null if there was none
      */
+    @Schema(name = "Stored")
     public record Stored(StoredKind kind, long bytes, @Nullable Long days, @Nullable LastGone gone) {}
 
     private final JdbcClient jdbc;

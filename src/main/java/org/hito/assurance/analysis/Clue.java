@@ -1,10 +1,12 @@
 package org.hito.assurance.analysis;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 /**
  * The kinds of red flag: audit entries that auditors examine first. Each is an SQL condition on an entry {@code e} and its
  * values {@code v.data}, read as {@code d}. {@code other.seq} is a related earlier entry of the same stream, and
  * {@code other.day} a date that the entry is compared with.
  */
+@Schema(name = "Clue")
 public enum Clue {
     /** The person who prepared something also decided on it. */
     SAME_PERSON(

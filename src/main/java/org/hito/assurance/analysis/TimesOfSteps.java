@@ -1,4 +1,5 @@
 package org.hito.assurance.analysis;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import java.time.Clock;
 import java.time.Duration;
@@ -36,6 +37,7 @@ import org.springframework.stereotype.Component;
  * Reports how long each step of a process took, and what is waiting there now. Auditors see all initiatives; the people who
  * work in an initiative see that one.
  */
+@Schema(name = "TimesOfSteps")
 @Component
 public class TimesOfSteps {
 

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param date if omitted, the decision was reviewed and no further review is planned
  * @param others unknown JSON keys
  */
+@Schema(name = "SentReview")
 public record SentReview(
         @Nullable String grounds,
         @Schema(format = "date") @Nullable String date,

@@ -1,4 +1,5 @@
 package org.hito.council.item;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 /**
  * A document that members read before they vote on a matter.
@@ -6,4 +7,5 @@ package org.hito.council.item;
  * @param href its URL, relative to the application
  * @param sha256 hex hash of the content that was frozen at submission
  */
+@Schema(name = "Paper")
 public record Paper(String name, String href, String sha256) {}

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param replacement the user name of the attendee who acted as chair or secretary while this person was absent
  * @param others unknown keys, which are rejected
  */
+@Schema(name = "SentAttendanceCorrection")
 public record SentAttendanceCorrection(
         @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String seat,
         @Nullable Integer stay,

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param others unknown keys, which are rejected
  */
+@Schema(name = "SentComment")
 public record SentComment(
         @Nullable String text, @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
         implements ExtraKeys {}

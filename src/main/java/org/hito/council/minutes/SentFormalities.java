@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param others unknown keys, which are rejected
  */
+@Schema(name = "SentFormalities")
 public record SentFormalities(
         @Schema(allowableValues = {"ORDINARY", "EXTRAORDINARY"}) @Nullable String type,
         @Nullable Boolean agendaApproved,

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param place starting at 1
  * @param others unknown keys, which are rejected
  */
+@Schema(name = "SentPlace")
 public record SentPlace(
         @Nullable Integer place, @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
         implements ExtraKeys {}

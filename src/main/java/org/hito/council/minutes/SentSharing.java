@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param until its last day
  * @param others unknown keys, which are rejected
  */
+@Schema(name = "SentSharing")
 public record SentSharing(
         @Schema(format = "date") @Nullable String until,
         @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)

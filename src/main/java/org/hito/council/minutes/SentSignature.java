@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param statement what the signer declares; a boolean, or a value without letters, becomes the standard statement
  * @param others unknown keys, which are rejected
  */
+@Schema(name = "SentSignature")
 public record SentSignature(
         @Schema(format = "password") @Secret @Nullable String password,
         @Nullable String statement,

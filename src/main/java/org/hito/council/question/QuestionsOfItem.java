@@ -1,4 +1,5 @@
 package org.hito.council.question;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import java.time.Instant;
 import java.util.List;
@@ -28,6 +29,7 @@ public class QuestionsOfItem {
      * @param answeredBy name of the director, or null
      * @param may contains "answer" if the user may answer
      */
+    @Schema(name = "Asked")
     public record Asked(
             UUID id,
             String askedBy,

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param grounds why it moves; optional
  * @param others unknown keys
  */
+@Schema(name = "SentDeadline")
 public record SentDeadline(
         @Nullable String date,
         @Nullable String time,

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param seat the seat of another member who is claimed to have it; if omitted, the user declares their own
  * @param others unknown keys
  */
+@Schema(name = "SentRecusal")
 public record SentRecusal(
         @Nullable String grounds,
         @Nullable String seat,

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param ruling if upheld, the seat is recused from the round
  * @param others unknown keys
  */
+@Schema(name = "SentRuling")
 public record SentRuling(
         @Schema(allowableValues = {"UPHELD", "DISMISSED"}) @Nullable String ruling,
         @Nullable String grounds,

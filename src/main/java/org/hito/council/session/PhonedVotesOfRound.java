@@ -1,4 +1,5 @@
 package org.hito.council.session;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import java.time.Instant;
 import java.util.List;
@@ -30,6 +31,7 @@ public class PhonedVotesOfRound {
      * @param vote shown to the member and the person who recorded it; null for everyone else
      * @param may contains "object" if the user may object
      */
+    @Schema(name = "Phoned")
     public record Phoned(
             UUID seat,
             String name,

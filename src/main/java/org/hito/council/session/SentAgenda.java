@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param points each point once, in the new order
  * @param others unknown keys, which are rejected
  */
+@Schema(name = "SentAgenda")
 public record SentAgenda(
         @Nullable List<SentSlot> points,
         @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
@@ -24,6 +25,7 @@ public record SentAgenda(
      * @param minutes the planned duration; omit it for none
      * @param secret whether the vote is secret, if the body's rule allows that; omit it to leave this unchanged
      */
+    @Schema(name = "SentSlot")
     public record SentSlot(
             @Nullable Integer number,
             @Nullable String presenter,

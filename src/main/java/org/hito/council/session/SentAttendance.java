@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param grounds optional reasons for the apologies
  * @param others unknown keys, which are rejected
  */
+@Schema(name = "SentAttendance")
 public record SentAttendance(
         @Nullable String name,
         @Nullable Boolean comes,

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param grounds reasons for shorter notice than the rule requires, if the chair may shorten it
  * @param others unknown keys, which are rejected
  */
+@Schema(name = "SentMove")
 public record SentMove(
         @Nullable String date,
         @Nullable String time,

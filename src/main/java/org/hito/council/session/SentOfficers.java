@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param others unknown keys, which are rejected
  */
+@Schema(name = "SentOfficers")
 public record SentOfficers(
         @Nullable String chair,
         @Nullable String secretary,

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param minutes the planned duration
  * @param others unknown keys, which are rejected
  */
+@Schema(name = "SentPoint")
 public record SentPoint(
         @Nullable String item,
         @Nullable String title,

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param grounds for all but APPROVE; of an objection, what is wrong
  * @param others unknown keys
  */
+@Schema(name = "SentVote")
 public record SentVote(
         @Nullable String seat,
         @Nullable String vote,

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param member the user name of the attendee whose remark the chair or the secretary types
  * @param others unknown keys, which are rejected
  */
+@Schema(name = "SentWords")
 public record SentWords(
         @Nullable Map<String, @Nullable Object> data,
         @Nullable String grounds,

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param following whether later milestones move by the same working days; false by default
  * @param others unknown keys
  */
+@Schema(name = "SentPlan")
 public record SentPlan(
         @Schema(requiredMode = RequiredMode.REQUIRED, implementation = Phase.class) @Nullable String phase,
         @Schema(requiredMode = RequiredMode.REQUIRED, format = "date") @Nullable String planned,

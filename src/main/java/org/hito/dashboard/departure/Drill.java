@@ -1,4 +1,5 @@
 package org.hito.dashboard.departure;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param projects the projects in which it takes part
  * @param actions the actions of the current year that it owns
  */
+@Schema(name = "Drill")
 public record Drill(
         String institution,
         List<BodyAfter> bodies,
@@ -99,6 +101,7 @@ public record Drill(
      * @param project set for a gate
      * @param body the body that could not approve it; null if the individuals who decide would be gone
      */
+    @Schema(name = "StoppedMatter")
     public record StoppedMatter(
             Matter matter,
             @Nullable Phase phase,

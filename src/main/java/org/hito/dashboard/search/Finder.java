@@ -1,4 +1,5 @@
 package org.hito.dashboard.search;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,6 +26,7 @@ import org.springframework.stereotype.Component;
 @Component
 public class Finder {
 
+    @Schema(name = "FoundActor")
     public record FoundActor(UUID id, String name, Initiative initiative) {}
 
     public record Found(List<InitiativeList.Row> initiatives, List<FoundActor> actors, List<Round> decisions) {

@@ -1,4 +1,5 @@
 package org.hito.firms.anchor;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.math.BigDecimal;
@@ -23,6 +24,7 @@ public record AnchorFirm(
      * @param what a description of the relationship
      * @param yearly Colombian pesos per year; null if unknown or if no money is involved
      */
+    @Schema(name = "Pull")
     public record Pull(Need.Firm firm, PullKind kind, @Nullable String what, @Nullable BigDecimal yearly) {}
 
     /** Returns the sum of the known amounts, in pesos per year. */

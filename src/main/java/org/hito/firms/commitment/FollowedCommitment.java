@@ -1,4 +1,5 @@
 package org.hito.firms.commitment;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param by the organisation that made it
  * @param result the latest result, or null
  */
+@Schema(name = "FollowedCommitment")
 public record FollowedCommitment(
         UUID id,
         UUID initiative,

@@ -1,4 +1,5 @@
 package org.hito.firms.deal;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -8,4 +9,5 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id null if it is not in the register
  */
+@Schema(name = "Party")
 public record Party(@Nullable UUID id, String name) {}

@@ -1,4 +1,5 @@
 package org.hito.firms.event;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import java.time.Instant;
 import java.time.LocalDate;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param summary how it went, or why it did not take place; null until it is concluded
  * @param timesAsked the number of sales follow-ups so far
  */
+@Schema(name = "Encounter")
 public record Encounter(
         UUID id,
         UUID initiative,

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param removed whether the item was removed
  * @param answers the changed values; for a removal, all values
  */
+@Schema(name = "EncounterChange")
 public record EncounterChange(
         UUID id,
         UUID encounter,

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param others unknown JSON keys
  */
+@Schema(name = "SentMarks")
 public record SentMarks(
         @Nullable List<SentMark> marks,
         @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
@@ -23,5 +24,6 @@ public record SentMarks(
      * @param came false undoes a check-in
      * @param ago the check-in's age in seconds, if it was stored offline
      */
+    @Schema(name = "SentMark")
     public record SentMark(@Nullable String firm, @Nullable String name, @Nullable Boolean came, @Nullable Long ago) {}
 }

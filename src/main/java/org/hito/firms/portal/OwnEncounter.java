@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param wish what it seeks or offers there
  * @param question the question through which it replies or changes its reply; null once replies are closed
  */
+@Schema(name = "OwnEncounter")
 public record OwnEncounter(
         UUID id,
         UUID initiative,

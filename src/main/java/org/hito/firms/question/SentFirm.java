@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param firm its id
  * @param others unknown JSON keys
  */
+@Schema(name = "SentFirm")
 public record SentFirm(
         @Nullable String firm, @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
         implements ExtraKeys {}

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param firm the firm's id
  * @param others unknown JSON keys
  */
+@Schema(name = "SentOverride")
 public record SentOverride(
         @Nullable String firm,
         @Nullable String grounds,

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param summary the entry as one sentence in the requested language
  * @param data the entry's data, limited to what the user may see
  */
+@Schema(name = "EntryJson")
 public record EntryJson(
         String stream,
         long seq,

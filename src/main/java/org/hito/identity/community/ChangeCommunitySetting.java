@@ -1,4 +1,5 @@
 package org.hito.identity.community;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import org.hito.command.CommandRoute;
 import org.hito.command.ETagSource;
@@ -28,6 +29,7 @@ public class ChangeCommunitySetting
      * @param value one of the setting's choices, or a value of its kind
      * @param grounds the reasons for the change, which the audit log records
      */
+    @Schema(name = "SentSetting")
     public record SentSetting(@Nullable String value, @Nullable String grounds) {}
 
     private final DecideSettings decisions;

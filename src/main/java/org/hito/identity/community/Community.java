@@ -1,4 +1,5 @@
 package org.hito.identity.community;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import java.time.Instant;
 import java.util.List;
@@ -51,6 +52,7 @@ public class Community {
      * @param needsReasons whether the settings page asks for the reasons of a change
      * @param note a warning about the current value
      */
+    @Schema(name = "Settled")
     public record Settled(
             String name,
             String value,
@@ -65,6 +67,7 @@ public class Community {
             @Nullable String note) {}
 
     /** A change of a setting, read from the audit log. */
+    @Schema(name = "SettingDecided")
     public record SettingDecided(Instant at, @Nullable String by, String setting, String before, String after) {}
 
     public List<Settled> settled() {

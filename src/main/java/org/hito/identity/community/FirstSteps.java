@@ -1,4 +1,5 @@
 package org.hito.identity.community;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import java.util.List;
 import org.hito.identity.People;
@@ -21,6 +22,7 @@ public class FirstSteps {
      * @param byOthers whether a user other than the administrator must do it
      * @param next whether it is the first required step that is still open
      */
+    @Schema(name = "FirstStepStanding")
     public record FirstStepStanding(
             String name, String path, boolean done, boolean canWait, boolean byOthers, boolean next) {}
 

@@ -1,4 +1,5 @@
 package org.hito.identity.erasure;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import java.time.LocalDate;
 import java.util.EnumMap;
@@ -12,6 +13,7 @@ import org.springframework.stereotype.Component;
 public class Departures {
 
     /** @param number the number of deleted mails, or of processes whose history was compacted */
+    @Schema(name = "LastGone")
     public record LastGone(LocalDate day, long number) {}
 
     private final JdbcClient jdbc;

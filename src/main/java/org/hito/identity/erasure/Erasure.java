@@ -1,4 +1,5 @@
 package org.hito.identity.erasure;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import java.time.Clock;
 import java.util.ArrayList;
@@ -71,6 +72,7 @@ public class Erasure {
     }
 
     /** @param count the number of rows or audit entries */
+    @Schema(name = "Found")
     public record Found(Place place, long count) {}
 
     /** Why a search term is not erased from free text. The label is {@code keeping.erasure.shared.<NAME>}. */
@@ -83,6 +85,7 @@ public class Erasure {
         PLAIN
     }
 
+    @Schema(name = "Shared")
     public record Shared(String word, Why why) {}
 
     /**
@@ -94,6 +97,7 @@ public class Erasure {
      * @param acts the number of decisions and payments whose records keep the name
      * @param holds the retention holds that block the whole erasure
      */
+    @Schema(name = "Outlook")
     public record Outlook(
             List<String> words,
             int shared,

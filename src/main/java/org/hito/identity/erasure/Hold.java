@@ -1,4 +1,5 @@
 package org.hito.identity.erasure;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import java.time.Instant;
 import java.util.UUID;
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param about a person or contact, or null for everything
  * @param grounds identifies the case
  */
+@Schema(name = "Hold")
 public record Hold(
         UUID id,
         @Nullable UUID about,

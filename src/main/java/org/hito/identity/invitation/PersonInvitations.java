@@ -1,4 +1,5 @@
 package org.hito.identity.invitation;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import java.time.Clock;
 import java.time.Instant;
@@ -80,6 +81,7 @@ public class PersonInvitations {
             String displayName, String email, Set<Role> roles, @Nullable UUID seat, @Nullable String language) {}
 
     /** @param path the page on which the invitation is accepted; null if the link was mailed */
+    @Schema(name = "Sent")
     public record Sent(UUID person, String username, @Secret @Nullable String path, Instant expiresAt) {}
 
     /** Whether links go by mail. */

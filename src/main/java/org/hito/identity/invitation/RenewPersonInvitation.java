@@ -1,4 +1,5 @@
 package org.hito.identity.invitation;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import java.util.UUID;
 import org.hito.command.CommandRoute;
@@ -24,6 +25,7 @@ public class RenewPersonInvitation
         implements InputCommand<PersonId, RenewPersonInvitation.AnotherLink, PersonInvitations.Sent> {
 
     /** @param byHand whether the response contains the link instead of a mail */
+    @Schema(name = "AnotherLink")
     public record AnotherLink(@Nullable Boolean byHand) {}
 
     private final PersonInvitations invitations;

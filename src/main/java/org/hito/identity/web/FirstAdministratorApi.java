@@ -1,4 +1,5 @@
 package org.hito.identity.web;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.servlet.http.HttpServletRequest;
@@ -33,6 +34,7 @@ class FirstAdministratorApi {
             @Secret @Nullable String password,
             @Nullable String email) {}
 
+    @Schema(name = "Made")
     record Made(UUID id, String username, String displayName) {}
 
     @PostMapping("/api/first-administrator")

@@ -1,4 +1,5 @@
 package org.hito.identity.web;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.servlet.http.HttpServletRequest;
@@ -34,6 +35,7 @@ class ForgottenPasswordPages {
     }
 
     /** @param who username or mail address */
+    @Schema(name = "Forgotten")
     record Forgotten(@Nullable String who) {}
 
     @GetMapping("/forgotten-password")

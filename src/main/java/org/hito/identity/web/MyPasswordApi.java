@@ -1,4 +1,5 @@
 package org.hito.identity.web;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import io.swagger.v3.oas.annotations.Operation;
 import java.util.Objects;
@@ -29,6 +30,7 @@ class MyPasswordApi {
     }
 
     /** @param token the secret of the link that an administrator created */
+    @Schema(name = "ByLink")
     record ByLink(@Secret @Nullable String token, @Secret @Nullable String password) {}
 
     @PostMapping("/api/new-password")

@@ -29,13 +29,13 @@ class ChoiceApi {
             UUID id, String kind, String subject, String text, Instant at, String state, @Nullable Instant sentAt) {}
 
     @GetMapping("/api/me/notifications")
-    @Operation(summary = "Read your notification preferences")
+    @Operation(operationId = "choice_read", summary = "Read your notification preferences")
     Choices.NotificationChoices read() {
         return choices.mine();
     }
 
     @GetMapping("/api/me/mails")
-    @Operation(summary = "List the mails addressed to you")
+    @Operation(operationId = "choice_mails", summary = "List the mails addressed to you")
     PageOf<OwnMail> mails(@RequestParam @Nullable String after, @RequestParam @Nullable Integer limit) {
         return mails.page(after, PageLimit.of(limit)).map(this::own);
     }

@@ -1,4 +1,5 @@
 package org.hito.onboarding.workbook;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import java.util.List;
 import org.hito.spreadsheet.mapping.ImportWarning;
@@ -14,6 +15,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param problems the faults, each message once
  * @param warnings every assumption, and everything that was not used
  */
+@Schema(name = "ReadSheets")
 public record ReadSheets(
         ObjectNode data,
         List<Fault> faults,

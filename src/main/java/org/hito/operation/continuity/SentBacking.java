@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param ends its last day
  * @param others unknown keys
  */
+@Schema(name = "SentBacking")
 public record SentBacking(
         @Nullable String kind,
         @Nullable String name,

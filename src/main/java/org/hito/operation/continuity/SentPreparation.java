@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param others unknown keys
  */
+@Schema(name = "SentPreparation")
 public record SentPreparation(
         @Nullable String prepared, @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
         implements ExtraKeys {}

@@ -1,4 +1,5 @@
 package org.hito.operation.founding;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import java.util.List;
 import java.util.UUID;
@@ -18,6 +19,7 @@ public record FoundingView(UUID initiative, List<Thing> things) {
      * @param task the reader's open task, or null
      * @param may {@code take-up} if the reader may reopen the task
      */
+    @Schema(name = "Thing")
     public record Thing(
             Founded thing,
             boolean founded,

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param grounds why the end moves; if it is omitted, the move succeeds with a warning
  * @param others unknown keys
  */
+@Schema(name = "SentProgress")
 public record SentProgress(
         @Nullable Integer progress,
         @Nullable String note,

@@ -1,4 +1,5 @@
 package org.hito.operation.year;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import java.util.List;
 import java.util.Set;
@@ -25,6 +26,7 @@ import tools.jackson.databind.json.JsonMapper;
 public class VisibleYears {
 
     /** @param intact whether the content still has the hash that its readers were given */
+    @Schema(name = "Frozen")
     public record Frozen(YearPaper paper, YearView year, boolean intact) {}
 
     private final InitiativeAccess access;

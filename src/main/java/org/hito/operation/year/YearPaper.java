@@ -1,4 +1,5 @@
 package org.hito.operation.year;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import java.time.Instant;
 import java.util.UUID;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param request the advisers' consultation, or null
  * @param content a {@link YearView} as canonical JSON
  */
+@Schema(name = "YearPaper")
 public record YearPaper(
         UUID id,
         UUID year,

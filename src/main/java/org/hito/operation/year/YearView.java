@@ -1,4 +1,5 @@
 package org.hito.operation.year;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.LocalDate;
@@ -46,6 +47,7 @@ public record YearView(
     }
 
     /** @param rating GOOD, MIXED or POOR */
+    @Schema(name = "Rated")
     public record Rated(Factor factor, String rating, String evidence) {
 
         boolean weak() {
@@ -57,15 +59,18 @@ public record YearView(
     public record Evaluation(String achieved, String results, String lessons) {}
 
     /** The initiative and its cluster are evaluated separately. */
+    @Schema(name = "Designed")
     public record Designed(DesignedPart initiative, DesignedPart cluster) {}
 
     /**
      * @param said the result in a sentence
      * @param trust how reliable it is
      */
+    @Schema(name = "Compared")
     public record Compared(String indicator, String said, String trust) {}
 
     /** @param farewell what the initiative leaves behind */
+    @Schema(name = "End")
     public record End(LocalDate on, String farewell, List<SettledMatter> matters) {}
 
     /**
@@ -74,6 +79,7 @@ public record YearView(
      * @param fate HANDED_OVER, RETURNED_TO_GIVER or ENDED
      * @param keeper who is responsible for it now
      */
+    @Schema(name = "SettledMatter")
     public record SettledMatter(String matter, String fate, String keeper) {}
 
     /** An action's predecessors: those that it names, and the previous action if it follows that one. */

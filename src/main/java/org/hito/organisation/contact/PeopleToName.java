@@ -1,4 +1,5 @@
 package org.hito.organisation.contact;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import java.util.Arrays;
 import java.util.List;
@@ -20,6 +21,7 @@ public class PeopleToName {
     private static final int LEAST = 2;
 
     /** @param organisation a contact's organisation, or null */
+    @Schema(name = "Named")
     public record Named(String name, @Nullable String organisation) {
 
         private boolean has(String[] words) {

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param primaryInitiative required if together they participate in two initiatives and declared no primary one (Q38)
  * @param others unknown keys
  */
+@Schema(name = "SentMerge")
 public record SentMerge(
         @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String other,
         @Nullable List<String> take,

@@ -65,6 +65,7 @@ public interface AboutOrganisation {
     }
 
     /** @param organisation its id, or null if only its name is known */
+    @Schema(name = "Other")
     record Other(@Nullable UUID organisation, String name) {}
 
     /** The section for a reader of the directory, limited to what that reader may see. Empty if there is nothing to show. */

@@ -1,4 +1,5 @@
 package org.hito.organisation.register;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import java.util.Objects;
 import java.util.UUID;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param kind null until a form gives it
  */
+@Schema(name = "ClusterActor")
 public record ClusterActor(
         UUID id,
         String name,

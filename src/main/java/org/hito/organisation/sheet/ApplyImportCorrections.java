@@ -1,4 +1,5 @@
 package org.hito.organisation.sheet;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -37,6 +38,7 @@ public class ApplyImportCorrections
             "([0-9]{1,7})[.](" + Arrays.stream(Column.values()).map(Enum::name).collect(Collectors.joining("|")) + ")");
 
     /** @param take the lines and columns to apply; all of them if omitted */
+    @Schema(name = "SentCorrections")
     public record SentCorrections(@Nullable List<FileCorrections.Taken> take) {}
 
     private final FileCorrections corrections;

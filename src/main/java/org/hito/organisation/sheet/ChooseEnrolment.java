@@ -1,4 +1,5 @@
 package org.hito.organisation.sheet;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import java.util.UUID;
 import org.hito.command.CommandRoute;
@@ -30,6 +31,7 @@ public class ChooseEnrolment implements InputCommand<ActorImport, ChooseEnrolmen
      * @param constituted true states that the firms of which it is not known are legally constituted
      * @param municipality for the firms that have none
      */
+    @Schema(name = "SentEnrolment")
     public record SentEnrolment(
             @Nullable String initiative,
             @Nullable String chainLink,

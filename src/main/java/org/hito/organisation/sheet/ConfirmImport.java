@@ -1,4 +1,5 @@
 package org.hito.organisation.sheet;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import java.time.Clock;
 import java.time.LocalDate;
@@ -65,6 +66,7 @@ public class ConfirmImport implements InputCommand<ActorImport, ConfirmImport.Se
      * @param consentedOn the date of the consent
      * @param consented true confirms that each person read the consent text and agreed to it
      */
+    @Schema(name = "SentConfirmation")
     public record SentConfirmation(
             @Nullable Boolean leaveOutSimilar,
             @Nullable List<Integer> doNotEnrol,

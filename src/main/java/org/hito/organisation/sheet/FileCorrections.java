@@ -1,4 +1,5 @@
 package org.hito.organisation.sheet;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -63,6 +64,7 @@ public class FileCorrections {
     public record Field(Column column, String before, String after) {}
 
     /** @param columns the columns to apply; all if it is omitted */
+    @Schema(name = "Taken")
     public record Taken(int line, @Nullable Set<Column> columns) {
 
         boolean holds(Column column) {

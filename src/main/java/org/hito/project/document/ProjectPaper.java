@@ -1,4 +1,5 @@
 package org.hito.project.document;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param sha256 hex, or null for a document generated on request
  * @param href its URL; under {@code /api} for API clients
  */
+@Schema(name = "ProjectPaper")
 public record ProjectPaper(
         Kind kind,
         String id,

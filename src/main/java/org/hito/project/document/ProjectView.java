@@ -1,4 +1,5 @@
 package org.hito.project.document;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.math.BigDecimal;
@@ -106,6 +107,7 @@ public record ProjectView(
     public record Criterion(String criterion, String rating, int weight, int points) {}
 
     /** A current contribution to the project, with the amounts received and spent. */
+    @Schema(name = "Given")
     public record Given(
             UUID id,
             String contributor,

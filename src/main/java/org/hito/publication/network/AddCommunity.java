@@ -1,4 +1,5 @@
 package org.hito.publication.network;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
@@ -19,6 +20,7 @@ import org.springframework.http.HttpStatus;
         transactional = false)
 public class AddCommunity implements InputCommand<None, AddCommunity.SentCommunity, Neighbour> {
 
+    @Schema(name = "SentCommunity")
     public record SentCommunity(@Nullable String address) {}
 
     private final Neighbours neighbours;

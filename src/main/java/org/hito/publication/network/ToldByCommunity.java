@@ -1,4 +1,5 @@
 package org.hito.publication.network;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import java.time.LocalDate;
 import org.hito.publication.open.CommunityTotals;
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param on the date of its metrics; null if it has published nothing
  */
+@Schema(name = "ToldByCommunity")
 public record ToldByCommunity(String community, @Nullable LocalDate on, CommunityTotals totals) {
 
     public static ToldByCommunity of(PublicCommunity it) {

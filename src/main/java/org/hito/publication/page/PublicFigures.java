@@ -17,6 +17,7 @@ import org.hito.results.indicator.IndicatorSubject;
  * @param money contributions received in cash and in kind, by currency
  * @param years the years of operation whose plan the promoter council approved, oldest first
  */
+@Schema(name = "PublicFigures")
 public record PublicFigures(
         List<Participants> participants,
         List<Projects> projects,

@@ -1,4 +1,5 @@
 package org.hito.results.design;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import org.hito.results.indicator.ResultLevel;
 import org.jspecify.annotations.Nullable;
@@ -11,5 +12,6 @@ import org.jspecify.annotations.Nullable;
  * @param level the furthest level of results that is examined
  * @param unintended possible side effects that are examined too
  */
+@Schema(name = "DesignedPart")
 public record DesignedPart(
         String what, String criteria, String baseline, ResultLevel level, @Nullable String unintended) {}

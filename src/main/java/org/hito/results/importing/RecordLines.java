@@ -37,6 +37,7 @@ public class RecordLines implements InputCommand<TextImport, RecordLines.SentLin
      * @param text a line for each value: indicator, day, value and source, separated by tabs or semicolons
      * @param others unknown keys
      */
+    @Schema(name = "SentLines")
     public record SentLines(
             @Verbatim @Nullable String text,
             @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)

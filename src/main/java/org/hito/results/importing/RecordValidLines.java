@@ -36,6 +36,7 @@ import org.springframework.context.MessageSource;
 public class RecordValidLines implements InputCommand<TextImport, RecordValidLines.SentText, RecordValidLines.TakenIn> {
 
     /** @param others unknown keys */
+    @Schema(name = "SentText")
     public record SentText(
             @Verbatim @Nullable String text,
             @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
@@ -45,6 +46,7 @@ public class RecordValidLines implements InputCommand<TextImport, RecordValidLin
      * @param left the invalid lines below their headings; empty if all lines were recorded
      * @param batch the id with which the import is annulled; absent if nothing was recorded
      */
+    @Schema(name = "TakenIn")
     public record TakenIn(
             int recorded,
             String left,

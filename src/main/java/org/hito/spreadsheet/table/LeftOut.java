@@ -1,4 +1,5 @@
 package org.hito.spreadsheet.table;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 /**
  * A part of a file that was skipped, or read in a way that the user should know about.
@@ -6,6 +7,7 @@ package org.hito.spreadsheet.table;
  * @param line the row number, counted from 1; 0 for a sheet or a column
  * @param words the first text of the row, the heading of the column or the name of the sheet
  */
+@Schema(name = "LeftOut")
 public record LeftOut(Kind kind, int line, String words) {
 
     private static final int LONGEST = 80;

@@ -1,4 +1,5 @@
 package org.hito.admin.retention.web;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import io.swagger.v3.oas.annotations.Operation;
 import java.time.Instant;
@@ -49,16 +50,18 @@ class KeepingApi {
     record Overdue(KeptFor kept, String name, Instant since, String path) {}
 
     /** @param about the person or contact, or null for all data */
+    @Schema(name = "Standing")
     record Standing(UUID id, @Nullable UUID about, String grounds, Instant setAt, @Nullable Instant liftedAt) {}
 
     /**
      * @param entry the number of the entry in the system's audit log that lists what was erased and what was retained
      * @param until the end of the legal retention period of the remaining data, or null
      */
+    @Schema(name = "Gone")
     record Gone(String kind, UUID id, Ground ground, Instant at, long entry, @Nullable LocalDate until) {}
 
     @GetMapping("/api/retention")
-    @Operation(summary = "Read the retention periods, holds, due and past erasures, and storage use")
+    @Operation(operationId = "keeping_show", summary = "Read the retention periods, holds, due and past erasures, and storage use")
     Retention show() {
         return new Retention(
                 Arrays.stream(KeptFor.values())
@@ -83,7 +86,7 @@ class KeepingApi {
     }
 
     @GetMapping("/api/people/{id}/waiting")
-    @Operation(
+    @Operation(operationId = "keeping_waiting", 
             summary = "List the work that only this person can do",
             description = "This work stays undone if the account is closed.")
     List<LeftBehind.Waiting> waiting(@PathVariable String id) {
@@ -92,7 +95,7 @@ class KeepingApi {
 
     @TodayOnly
     @GetMapping("/api/people/{id}/erasure")
-    @Operation(summary = "Preview which of a person's data an erasure would remove")
+    @Operation(operationId = "keeping_look", summary = "Preview which of a person's data an erasure would remove")
     Erasure.Outlook look(@PathVariable String id) {
         return erasure.look(of(id));
     }

@@ -151,7 +151,7 @@ class CluePages {
 
     @GetMapping("/api/audit/clues")
     @ResponseBody
-    @Operation(
+    @Operation(operationId = "clue_data", 
             summary = "List the red flags in the audit log, newest first",
             description = "`from` and `to` are inclusive dates. The default is the year up to today.")
     PageOf<ClueJson> data(

@@ -49,13 +49,13 @@ class TimesApi {
     }
 
     @GetMapping("/api/audit/times")
-    @Operation(summary = "Read the step durations and waiting work of all initiatives", description = "For auditors.")
+    @Operation(operationId = "times_all", summary = "Read the step durations and waiting work of all initiatives", description = "For auditors.")
     TimesJson all(@RequestParam(required = false) @Nullable String model) {
         return json(times.show(new Asked(null, model)));
     }
 
     @GetMapping("/api/initiatives/{id}/times")
-    @Operation(summary = "Read the step durations and waiting work of an initiative")
+    @Operation(operationId = "times_ofInitiative", summary = "Read the step durations and waiting work of an initiative")
     TimesJson ofInitiative(@PathVariable String id, @RequestParam(required = false) @Nullable String model) {
         return json(times.show(new Asked(Ids.ofInitiative(id), model)));
     }

@@ -1,4 +1,5 @@
 package org.hito.assurance.integrity.web;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Instant;
@@ -33,6 +34,7 @@ record VerdictJson(
      * @param found when the entry failed verification
      * @param mended when it passed again
      */
+    @Schema(name = "Mended")
     record Mended(long seq, Flaw flaw, OffsetDateTime found, @Nullable OffsetDateTime mended) {}
 
     static VerdictJson of(Integrity integrity, CommunityCalendar calendar) {

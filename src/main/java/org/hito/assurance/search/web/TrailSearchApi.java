@@ -25,7 +25,7 @@ class TrailSearchApi {
     }
 
     @GetMapping("/api/audit/search")
-    @Operation(summary = "Search the audit log, newest first", description = "`from` and `to` are inclusive dates.")
+    @Operation(operationId = "trailSearch_search", summary = "Search the audit log, newest first", description = "`from` and `to` are inclusive dates.")
     PageOf<EntryJson> search(
             @ParameterObject AskedTrail asked,
             @RequestParam(required = false) @Nullable String after,

@@ -24,7 +24,7 @@ class AgreedApi {
     record AgreedTasks(List<AgreedBefore.AgreedLine> items) {}
 
     @GetMapping("/api/sessions/{id}/agreed-tasks")
-    @Operation(
+    @Operation(operationId = "agreed_agreed", 
             summary = "List the agreed tasks to review at a session",
             description = "Includes the body's open tasks and those settled since its last session.")
     AgreedTasks agreed(@PathVariable String id) {

@@ -31,7 +31,7 @@ class AgendasOfBody {
     }
 
     @GetMapping("/api/bodies/{id}/agendas")
-    @Operation(summary = "List the saved agendas of a body")
+    @Operation(operationId = "agendasOfBody_agendas", summary = "List the saved agendas of a body")
     List<AgendaView> agendas(@PathVariable String id) {
         return agendas.of(convened(id)).stream()
                 .map(it -> new AgendaView(it.id(), it.name()))

@@ -33,6 +33,7 @@ import tools.jackson.databind.node.ObjectNode;
 class SessionApi {
 
     /** The form of a command, with its initial data. */
+    @Schema(name = "FormOfAct")
     record FormOfAct(@Schema(implementation = FormDefinition.class) ObjectNode schema, ObjectNode data) {
 
         static FormOfAct of(FormSchema schema, ObjectNode data) {

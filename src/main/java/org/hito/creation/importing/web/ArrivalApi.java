@@ -1,4 +1,5 @@
 package org.hito.creation.importing.web;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import io.swagger.v3.oas.annotations.Operation;
 import java.time.Instant;
@@ -29,6 +30,7 @@ class ArrivalApi {
      * @param phase its phase at the import, or null if it was already operating
      * @param item the latest matter that asks the council to confirm it, or null
      */
+    @Schema(name = "ArrivalJson")
     record ArrivalJson(
             @Nullable Phase phase,
             UUID broughtBy,
@@ -68,7 +70,7 @@ class ArrivalApi {
     }
 
     @GetMapping("/{id}/arrival")
-    @Operation(
+    @Operation(operationId = "arrival_arrival", 
             summary = "Read the earlier history of an initiative that was brought in",
             description = "Returns 404 for an initiative that began in Hito.")
     ArrivalJson arrival(@PathVariable String id) {

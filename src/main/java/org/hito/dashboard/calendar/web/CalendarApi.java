@@ -1,4 +1,5 @@
 package org.hito.dashboard.calendar.web;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import io.swagger.v3.oas.annotations.Operation;
 import java.time.Instant;
@@ -29,6 +30,7 @@ class CalendarApi {
      * @param path the page that the entry links to
      * @param type the exact kind, such as ACTION or PLEDGE; more values may be added
      */
+    @Schema(name = "DatedJson")
     record DatedJson(
             Dated.Kind kind,
             LocalDate day,

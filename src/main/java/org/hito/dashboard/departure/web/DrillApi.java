@@ -20,7 +20,7 @@ class DrillApi {
     }
 
     @GetMapping("/api/initiatives/{id}/drill")
-    @Operation(
+    @Operation(operationId = "drill_of", 
             summary = "Simulate an institution's departure from an initiative",
             description = "Also lists the institutions to choose from.")
     RunDrill.Answer of(@PathVariable String id, @RequestParam(defaultValue = "") String institution) {

@@ -1,4 +1,5 @@
 package org.hito.dashboard.timeline.web;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import io.swagger.v3.oas.annotations.Operation;
 import java.time.Instant;
@@ -34,9 +35,11 @@ class CouncilAheadApi {
             List<String> may) {}
 
     /** @param papers the documents that the step requires */
+    @Schema(name = "LackJson")
     record LackJson(String what, List<String> papers) {}
 
     /** @param lacks the missing steps; empty if the matter only has to be submitted */
+    @Schema(name = "ComingJson")
     record ComingJson(
             Coming.Kind kind, String name, NamedJson initiative, @Nullable LocalDate due, List<LackJson> lacks) {}
 
@@ -45,6 +48,7 @@ class CouncilAheadApi {
      * @param agenda the matters on that session's agenda
      * @param waiting the matters that could be added to the agenda
      */
+    @Schema(name = "CouncilAheadJson")
     record CouncilAheadJson(
             UUID id,
             String name,
@@ -60,7 +64,7 @@ class CouncilAheadApi {
     }
 
     @GetMapping("/api/portfolio/councils")
-    @Operation(summary = "List the ready and upcoming council items of your initiatives")
+    @Operation(operationId = "councilAhead_councils", summary = "List the ready and upcoming council items of your initiatives")
     List<CouncilAheadJson> councils() {
         return ahead.mine().stream().map(CouncilAheadApi::json).toList();
     }

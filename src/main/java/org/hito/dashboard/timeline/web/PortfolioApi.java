@@ -37,6 +37,7 @@ class PortfolioApi {
      * @param movedBy working days from the original to the current planned date; negative if it was brought forward
      * @param broughtIn whether it was decided before the initiative was imported
      */
+    @Schema(name = "StationJson")
     record StationJson(
             Phase phase,
             LocalDate planned,
@@ -50,6 +51,7 @@ class PortfolioApi {
      * @param who the names of those who can do it
      * @param due the deadline, or null
      */
+    @Schema(name = "WaitingJson")
     record WaitingJson(String what, List<String> who, Instant since, @Nullable Instant due) {}
 
     /** @param next the time of the next session, or null if none is convened */

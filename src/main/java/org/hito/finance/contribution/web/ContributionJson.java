@@ -1,4 +1,5 @@
 package org.hito.finance.contribution.web;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import java.math.BigDecimal;
 import java.time.LocalDate;
@@ -73,6 +74,7 @@ public record ContributionJson(
         @Nullable List<PledgeChangeJson> changes,
         @Nullable List<String> may) {
 
+    @Schema(name = "Giver")
     public record Giver(UUID id, String name) {}
 
     /**

@@ -36,7 +36,7 @@ class EncounterApi {
     }
 
     @GetMapping("/api/initiatives/{id}/encounters")
-    @Operation(summary = "List the business encounters of an initiative, latest first")
+    @Operation(operationId = "encounter_all", summary = "List the business encounters of an initiative, latest first")
     PageOf<Encounter> all(
             @PathVariable String id,
             @RequestParam(required = false) @Nullable String after,
@@ -45,7 +45,7 @@ class EncounterApi {
     }
 
     @GetMapping("/api/initiatives/{id}/encounters/results")
-    @Operation(
+    @Operation(operationId = "encounter_results", 
             summary = "Summarise the results of an initiative's encounters",
             description = "`by` is YEAR, ENCOUNTER or FIRM.")
     PageOf<EncounterResults.Row> results(@PathVariable String id, @RequestParam(required = false) @Nullable String by) {
@@ -58,25 +58,25 @@ class EncounterApi {
     }
 
     @GetMapping("/api/encounters/{id}")
-    @Operation(summary = "Read a business encounter")
+    @Operation(operationId = "encounter_one", summary = "Read a business encounter")
     Encounter one(@PathVariable String id) {
         return encounters.get(of(id));
     }
 
     @GetMapping("/api/encounters/{id}/meetings")
-    @Operation(summary = "List the planned meetings of an encounter")
+    @Operation(operationId = "encounter_meetings", summary = "List the planned meetings of an encounter")
     PageOf<Meeting> meetings(@PathVariable String id) {
         return new PageOf<>(encounters.meetings(encounters.get(of(id)).id()), null);
     }
 
     @GetMapping("/api/encounters/{id}/contacts")
-    @Operation(summary = "List the contacts agreed at an encounter")
+    @Operation(operationId = "encounter_contacts", summary = "List the contacts agreed at an encounter")
     PageOf<AgreedContact> contacts(@PathVariable String id) {
         return new PageOf<>(deals.contacts(of(id)), null);
     }
 
     @GetMapping("/api/encounters/{id}/deals")
-    @Operation(summary = "List the sales that resulted from an encounter")
+    @Operation(operationId = "encounter_deals", summary = "List the sales that resulted from an encounter")
     PageOf<EncounterDeal> deals(
             @PathVariable String id,
             @RequestParam(required = false) @Nullable String after,

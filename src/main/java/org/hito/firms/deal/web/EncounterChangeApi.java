@@ -21,7 +21,7 @@ class EncounterChangeApi {
     }
 
     @GetMapping("/api/encounters/{id}/changes")
-    @Operation(summary = "List the changes to an encounter, its contacts and its sales")
+    @Operation(operationId = "encounterChange_changes", summary = "List the changes to an encounter, its contacts and its sales")
     PageOf<EncounterChange> changes(@PathVariable String id) {
         return new PageOf<>(changes.of(encounters.get(EncounterApi.of(id)).id()), null);
     }

@@ -22,7 +22,7 @@ class DoorApi {
     }
 
     @GetMapping
-    @Operation(summary = "List the guests of an encounter by name")
+    @Operation(operationId = "door_all", summary = "List the guests of an encounter by name")
     MarkGuests.Guests all(@PathVariable String id) {
         return new MarkGuests.Guests(encounters.guests(encounters.get(of(id)).id()));
     }

@@ -1,4 +1,5 @@
 package org.hito.identity.invitation.web;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import io.swagger.v3.oas.annotations.Operation;
 import java.util.Objects;
@@ -39,8 +40,10 @@ class InvitationApi {
     }
 
     /** @param token of the link */
+    @Schema(name = "TakingUp")
     record TakingUp(@Secret @Nullable String token, @Secret @Nullable String password) {}
 
+    @Schema(name = "TakenUp")
     record TakenUp(UUID id, String username) {}
 
     @GetMapping

@@ -71,7 +71,7 @@ class ArrivalSheetPages {
     @PostMapping(path = "/api/initiatives/brought-in/file", consumes = MediaType.MULTIPART_FORM_DATA_VALUE)
     @NotACommand(NotACommand.Reason.UPLOAD)
     @ResponseBody
-    @Operation(
+    @Operation(operationId = "arrivalSheet_preview", 
             summary = "Preview the import of an existing initiative from spreadsheets",
             description =
                     "Returns data for the form `bring-in-initiative` and any problems. Changes nothing. To import projects,"
@@ -82,7 +82,7 @@ class ArrivalSheetPages {
 
     @TodayOnly
     @GetMapping({"/initiatives/brought-in/template.xlsx", "/api/initiatives/brought-in/template.xlsx"})
-    @Operation(summary = "Download the workbook template for an existing initiative")
+    @Operation(operationId = "arrivalSheet_template", summary = "Download the workbook template for an existing initiative")
     void template(HttpServletResponse response) throws IOException {
         forms.form(BringInInitiativeStart.class, null);
         response.setContentType(WORKBOOK);

@@ -1,4 +1,5 @@
 package org.hito.organisation.contact.web;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import java.time.LocalDate;
 import java.time.OffsetDateTime;
@@ -29,6 +30,7 @@ public class ContactJson implements ApiView<Contact, ContactJson.Told> {
      * @param username the person's username for the organisation, while the account is open
      * @param commitment the value in the audit log: the SHA-256 of a salt and the personal data
      */
+    @Schema(name = "Told")
     public record Told(
             UUID id,
             UUID organisation,

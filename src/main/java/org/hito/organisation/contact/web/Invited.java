@@ -1,4 +1,5 @@
 package org.hito.organisation.contact.web;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import java.time.Instant;
 import org.hito.command.ApiView;
@@ -12,6 +13,7 @@ import org.springframework.stereotype.Component;
  *
  * @param path where the person sets a password; null if the link was sent by mail
  */
+@Schema(name = "Invited")
 record Invited(ContactJson.Told contact, @Secret @Nullable String path, Instant expiresAt) {
 
     @Component

@@ -29,7 +29,7 @@ class ActorApi {
     }
 
     @GetMapping
-    @Operation(
+    @Operation(operationId = "actor_list", 
             summary = "List organisations by name",
             description =
                     "`q` matches words of the name or the start of the tax id. `initiative` selects the participants of that initiative.")
@@ -41,7 +41,7 @@ class ActorApi {
     }
 
     @GetMapping("/{id}")
-    @Operation(summary = "Read an organisation")
+    @Operation(operationId = "actor_actor", summary = "Read an organisation")
     ActorJson actor(@PathVariable String id) {
         return views.view(organisations.get(Ids.of(id, "problem.actor-not-found")));
     }

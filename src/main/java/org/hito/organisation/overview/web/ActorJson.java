@@ -1,4 +1,5 @@
 package org.hito.organisation.overview.web;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import java.util.List;
 import java.util.UUID;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param similar other organisations with nearly the same name
  * @param mergedInto the organisation that it was merged into, or null
  */
+@Schema(name = "ActorJson")
 record ActorJson(
         UUID id,
         String name,

@@ -1,4 +1,5 @@
 package org.hito.project.group.web;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import java.time.Instant;
 import java.util.Comparator;
@@ -19,6 +20,7 @@ class GroupViews implements ApiView<WorkingGroup, GroupViews.GroupView> {
 
     record Member(String username, String displayName) {}
 
+    @Schema(name = "Carried")
     record Carried(UUID id, String name) {}
 
     /** @param closedAt when the group stopped taking new projects, or null */

@@ -1,4 +1,5 @@
 package org.hito.results.importing.web;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import io.swagger.v3.oas.annotations.Hidden;
 import io.swagger.v3.oas.annotations.Operation;
@@ -102,6 +103,7 @@ class LinesApi {
      * @param text records exactly these lines, without any parameter
      * @param sheets of the workbook that were not read
      */
+    @Schema(name = "LookedAt")
     record LookedAt(String text, List<String> sheets, List<LineJson> lines, List<ImportWarning> warnings) {}
 
     @PostMapping(path = "/file", consumes = MediaType.MULTIPART_FORM_DATA_VALUE)

@@ -1,4 +1,5 @@
 package org.hito.workflow.task.web;
+import io.swagger.v3.oas.annotations.media.Schema;
 
 import io.swagger.v3.oas.annotations.Operation;
 import java.time.OffsetDateTime;
@@ -23,6 +24,7 @@ class NoticeApi {
      * @param text the notification in the requested language
      * @param path the page that it is about, if there is one
      */
+    @Schema(name = "NoticeJson")
     record NoticeJson(
             UUID id, String event, String text, @Nullable UUID initiative, @Nullable String path, OffsetDateTime at) {}
 
@@ -37,7 +39,7 @@ class NoticeApi {
     }
 
     @GetMapping
-    @Operation(summary = "List the notices in your inbox, newest first")
+    @Operation(operationId = "notice_mine", summary = "List the notices in your inbox, newest first")
     PageOf<NoticeJson> mine(@RequestParam(required = false) @Nullable Integer limit) {
         return new PageOf<>(
                 notices.mine(PageLimit.of(limit)).stream().map(this::json).toList(), null);

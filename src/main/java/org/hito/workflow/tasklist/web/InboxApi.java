@@ -27,7 +27,7 @@ class InboxApi {
     }
 
     @GetMapping("/api/inbox")
-    @Operation(summary = "List your tasks, to-dos and other pending work by due date")
+    @Operation(operationId = "inbox_pending", summary = "List your tasks, to-dos and other pending work by due date")
     PageOf<PendingItem> pending(
             @RequestParam(required = false) @Nullable String type,
             @RequestParam(required = false) @Nullable UUID initiative,
@@ -39,7 +39,7 @@ class InboxApi {
     }
 
     @GetMapping("/api/inbox/views")
-    @Operation(summary = "List your saved views by name")
+    @Operation(operationId = "inbox_views", summary = "List your saved views by name")
     PageOf<SavedView> views(
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {
