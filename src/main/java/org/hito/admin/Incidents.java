@@ -85,7 +85,7 @@ public class Incidents {
                         models.name(it.process(), language),
                         models.label(it.process(), it.element(), language),
                         it.since(),
-                        words(it.reason(), language),
+                        reasonText(it.reason(), language),
                         true,
                         null,
                         null,
@@ -134,7 +134,7 @@ public class Incidents {
     }
 
     /** Translates the cause of a failure. Hito's own errors are message keys; other errors have their own text. */
-    private String words(@Nullable String reason, Locale language) {
+    private String reasonText(@Nullable String reason, Locale language) {
         if (reason == null || reason.isBlank()) {
             return texts.getMessage("upkeep.incidents.unknown", null, language);
         }

@@ -50,13 +50,13 @@ public class SolvedAlarms implements EarlierFacts {
 
     /** All resolved alarms, most recently resolved first. */
     public List<TrailAlarm> all() {
-        reader();
+        requireReader();
         return solvedSince(Instant.EPOCH);
     }
 
     /** The unresolved alarms, newest first. */
-    public List<TrailAlarm> standing() {
-        reader();
+    public List<TrailAlarm> unresolved() {
+        requireReader();
         return checkpoints.alarms().stream()
                 .filter(TrailAlarm::stands)
                 .sorted(Comparator.comparing(TrailAlarm::at).reversed())
@@ -65,7 +65,7 @@ public class SolvedAlarms implements EarlierFacts {
 
     /** All alarms about changed records: the open ones, then the resolved ones, each newest first. */
     public List<RecordAlarm> ofRecords() {
-        reader();
+        requireReader();
         return records.all().stream()
                 .sorted(Comparator.comparing(it -> !it.isOpen()))
                 .toList();
@@ -101,7 +101,7 @@ public class SolvedAlarms implements EarlierFacts {
                         """)
                 .param("away", PUT_AWAY)
                 .param("before", PUT_AWAY_BEFORE)
-                .param(PERSON, reader().id())
+                .param(PERSON, requireReader().id())
                 .query((row, n) -> Optional.ofNullable(row.getTimestamp(1)).map(Timestamp::toInstant))
                 .single()
                 .orElse(Instant.EPOCH);
@@ -137,7 +137,7 @@ public class SolvedAlarms implements EarlierFacts {
                         () -> new NotAllowed("problem.administrators-only"));
     }
 
-    private PersonView reader() {
+    private PersonView requireReader() {
         permission().require();
         return people.current();
     }

@@ -23,7 +23,7 @@ class EarlyTimerTest {
     CouncilScene scene;
 
     @Autowired
-    ExecutorTurn executor;
+    JobRunner executor;
 
     @Autowired
     MovableClock clock;

@@ -28,7 +28,7 @@ class IncidentTest {
     CouncilScene scene;
 
     @Autowired
-    ExecutorTurn executor;
+    JobRunner executor;
 
     @Autowired
     MovableClock clock;

@@ -6,7 +6,7 @@ import java.lang.annotation.Inherited;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
-import org.hito.admin.ExecutorTurn;
+import org.hito.admin.JobRunner;
 import org.hito.council.minutes.HandMadeRecords;
 import org.hito.council.minutes.MinutesScene;
 import org.hito.council.round.CouncilScene;
@@ -57,7 +57,7 @@ import org.springframework.test.context.bean.override.mockito.MockitoSpyBean;
     CouncilCommands.class,
     CouncilScene.class,
     CreationScene.class,
-    ExecutorTurn.class,
+    JobRunner.class,
     HandMadeRecords.class,
     MinutesScene.class,
     NotificationScene.class,

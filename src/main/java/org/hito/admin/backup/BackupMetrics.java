@@ -22,7 +22,7 @@ class BackupMetrics implements MeterBinder {
 
     @Override
     public void bindTo(MeterRegistry registry) {
-        Instant last = backups.look().at();
+        Instant last = backups.currentStatus().at();
         if (last != null) {
             long age = Duration.between(last, clock.instant()).toSeconds();
             Gauge.builder("hito.backup.age.seconds", () -> age)

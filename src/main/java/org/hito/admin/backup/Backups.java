@@ -76,7 +76,7 @@ public class Backups {
      * @param late whether a backup is overdue
      */
     @Schema(name = "BackupStanding")
-    public record BackupStanding(
+    public record BackupStatus(
             boolean wanted,
             String folder,
             @Nullable Instant at,
@@ -86,21 +86,21 @@ public class Backups {
             boolean late) {}
 
     /** For administrators and auditors. */
-    public BackupStanding standing() {
+    public BackupStatus status() {
         PersonView reader = people.current();
         if (!reader.oversees()) {
             throw new NotAllowed("problem.administrators-only");
         }
-        return look();
+        return currentStatus();
     }
 
-    BackupStanding look() {
+    BackupStatus currentStatus() {
         var all = place.all();
         Kept last = all.isEmpty() ? null : all.get(0);
         boolean late = wanted
                 && (failure != null
                         || last != null && last.at().isBefore(clock.instant().minus(LATE)));
-        return new BackupStanding(
+        return new BackupStatus(
                 wanted,
                 place.folder().toString(),
                 last == null ? null : last.at(),
@@ -126,7 +126,7 @@ public class Backups {
                 backup.sharingEvidence(file);
             }
             Outcome check = new CheckBackup(settings).of(file);
-            for (Kept old : new Thinning(calendar.zone()).superfluous(place.all())) {
+            for (Kept old : new BackupRetentionPolicy(calendar.zone()).superfluous(place.all())) {
                 Files.delete(old.file());
             }
             place.deleteUnusedEvidence();

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hito.admin.invitation.PeopleList.ListColumn;
 import org.hito.admin.invitation.PeopleList.ListedPerson;
-import org.hito.admin.invitation.PeopleList.SumOfList;
+import org.hito.admin.invitation.PeopleList.SkippedTotalRow;
 import org.hito.identity.PersonRules;
 import org.hito.identity.Role;
 import org.hito.identity.SeatsToFill;
@@ -84,7 +84,7 @@ class ListCheck {
                 all.stream().filter(known).toList(),
                 sheet.sheet().left().stream()
                         .filter(it -> it.kind() == LeftOut.Kind.TOTAL)
-                        .map(it -> new SumOfList(it.line(), it.words()))
+                        .map(it -> new SkippedTotalRow(it.line(), it.words()))
                         .toList(),
                 ProblemGroup.of(wrong.stream().flatMap(ListCheck::occurrences)),
                 warnings(upload.mapping(), knownLines));

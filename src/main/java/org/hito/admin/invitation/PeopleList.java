@@ -28,7 +28,7 @@ public record PeopleList(
         List<ListedPerson> ready,
         List<ListedPerson> wrong,
         List<ListedPerson> known,
-        List<SumOfList> left,
+        List<SkippedTotalRow> left,
         List<ProblemGroup> problems,
         List<ImportWarning> warnings) {
 
@@ -44,7 +44,7 @@ public record PeopleList(
      * @param words the first text in the row
      */
     @Schema(name = "SumOfList")
-    public record SumOfList(int line, String words) {}
+    public record SkippedTotalRow(int line, String words) {}
 
     /**
      * @param line the spreadsheet's row number

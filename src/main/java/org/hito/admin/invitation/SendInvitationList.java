@@ -33,7 +33,7 @@ import org.springframework.http.HttpStatus;
         query = "language=es",
         customPage = true)
 public class SendInvitationList
-        implements ButtonCommand<SendInvitationList.Mailing, List<SendInvitationList.InvitedOfList>>,
+        implements ButtonCommand<SendInvitationList.Mailing, List<SendInvitationList.InvitedListEntry>>,
                 SubjectLoader<SendInvitationList.Mailing> {
 
     /** @param language of the mails: es or en */
@@ -41,7 +41,7 @@ public class SendInvitationList
 
     /** @param batch the id with which the import of the whole list is annulled */
     @Schema(name = "InvitedOfList")
-    public record InvitedOfList(String displayName, PersonInvitations.Sent sent, @JsonProperty("import") UUID batch) {}
+    public record InvitedListEntry(String displayName, PersonInvitations.Sent sent, @JsonProperty("import") UUID batch) {}
 
     private final PeopleImporter lists;
     private final UploadStore uploads;
@@ -82,7 +82,7 @@ public class SendInvitationList
     }
 
     @Override
-    public List<InvitedOfList> execute(Mailing mailing) {
+    public List<InvitedListEntry> execute(Mailing mailing) {
         Upload upload = lists.open(mailing.list);
         if (!uploads.delete(upload.id())) {
             throw new NotFound("problem.import-not-found");
@@ -95,9 +95,9 @@ public class SendInvitationList
             task.expect(ready.size());
             UUID batch = batches.open(InvitationReversal.KIND, null, upload.fileName())
                     .id();
-            List<InvitedOfList> invited = new ArrayList<>();
+            List<InvitedListEntry> invited = new ArrayList<>();
             for (PeopleList.ListedPerson person : ready) {
-                invited.add(new InvitedOfList(
+                invited.add(new InvitedListEntry(
                         person.displayName(),
                         invitations.invite(new PersonInvitations.NewInvitation(
                                 person.displayName(),

@@ -74,7 +74,7 @@ class AccountsToErase implements ErasablePeople {
     }
 
     @Override
-    public List<Met> met(String pattern, int most) {
+    public List<Met> search(String pattern, int most) {
         return jdbc.sql(
                         """
                         SELECT id, display_name, username FROM person_view

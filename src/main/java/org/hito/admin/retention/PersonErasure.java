@@ -24,16 +24,16 @@ public class PersonErasure {
     }
 
     public PersonView person(UUID id) {
-        KeepingOverview.reader(people);
+        RetentionOverview.requireReader(people);
         return people.find(id).orElseThrow(() -> new NotFound("problem.person-not-found"));
     }
 
-    public Erasure.Outlook look(UUID id) {
+    public Erasure.Outlook preview(UUID id) {
         return erasure.look(AccountsToErase.KIND, person(id).id());
     }
 
     /** Returns the number of the audit entry that records the person's erasure, if nothing is left to erase. */
-    public Optional<Long> told(UUID id) {
+    public Optional<Long> erasureEntry(UUID id) {
         return erasure.isLeft(AccountsToErase.KIND, person(id).id())
                 ? Optional.empty()
                 : standing.inTrail().stream()

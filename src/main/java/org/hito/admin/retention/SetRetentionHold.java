@@ -24,14 +24,14 @@ import org.springframework.http.HttpStatus;
         status = HttpStatus.CREATED,
         notice = "keeping.hold.set",
         back = "/retention")
-public class SetRetentionHold implements InputCommand<None, SetRetentionHold.NewHold, SetRetentionHold.MadeHold> {
+public class SetRetentionHold implements InputCommand<None, SetRetentionHold.NewHold, SetRetentionHold.CreatedHold> {
 
     /** @param about a person or contact, or null for everything */
     public record NewHold(
             @Nullable UUID about, @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String grounds) {}
 
     @Schema(name = "MadeHold")
-    public record MadeHold(UUID id) {}
+    public record CreatedHold(UUID id) {}
 
     private final CaseHolds holds;
     private final People people;
@@ -47,7 +47,7 @@ public class SetRetentionHold implements InputCommand<None, SetRetentionHold.New
     }
 
     @Override
-    public MadeHold execute(None none, NewHold input, InputCheck check) {
-        return new MadeHold(holds.set(input.about, Objects.requireNonNullElse(input.grounds, "")));
+    public CreatedHold execute(None none, NewHold input, InputCheck check) {
+        return new CreatedHold(holds.set(input.about, Objects.requireNonNullElse(input.grounds, "")));
     }
 }

@@ -27,7 +27,7 @@ import org.springframework.web.bind.annotation.RestController;
 class SolvedAlarmApi {
 
     /** Selects which alarms to list. */
-    enum Asked {
+    enum StateFilter {
         SOLVED,
         STANDING,
         ALL
@@ -61,13 +61,13 @@ class SolvedAlarmApi {
             summary = "List audit integrity alarms, newest first",
             description =
                     "Returns resolved alarms by default. Use `state=STANDING` for open ones or `state=ALL` for both.")
-    List<AlarmJson> all(@RequestParam(defaultValue = "SOLVED") Asked state) {
+    List<AlarmJson> all(@RequestParam(defaultValue = "SOLVED") StateFilter state) {
         Stream<AlarmJson> ofLog = Stream.concat(
-                        state == Asked.SOLVED ? Stream.of() : alarms.standing().stream(),
-                        state == Asked.STANDING ? Stream.of() : alarms.all().stream())
+                        state == StateFilter.SOLVED ? Stream.of() : alarms.unresolved().stream(),
+                        state == StateFilter.STANDING ? Stream.of() : alarms.all().stream())
                 .map(this::json);
         Stream<AlarmJson> ofRecords = alarms.ofRecords().stream()
-                .filter(it -> state == Asked.ALL || it.isOpen() == (state == Asked.STANDING))
+                .filter(it -> state == StateFilter.ALL || it.isOpen() == (state == StateFilter.STANDING))
                 .map(this::json);
         return Stream.concat(ofLog, ofRecords)
                 .sorted(Comparator.comparing((AlarmJson it) -> it.solvedAt() == null)

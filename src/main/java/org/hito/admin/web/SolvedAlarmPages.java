@@ -25,7 +25,7 @@ class SolvedAlarmPages {
     String all(Model model) {
         model.addAttribute(
                 "alarms",
-                Stream.concat(alarms.standing().stream(), alarms.all().stream()).toList());
+                Stream.concat(alarms.unresolved().stream(), alarms.all().stream()).toList());
         model.addAttribute("records", alarms.ofRecords());
         return "admin/solved-alarms";
     }

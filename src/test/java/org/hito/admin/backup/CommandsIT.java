@@ -71,7 +71,7 @@ class CommandsIT {
         for (int hours = 0; hours < 24 * 500; hours += 12) {
             all.add(new Kept(folder.resolve(hours + ".zip"), now.minusSeconds(3600L * hours), 1));
         }
-        List<?> gone = new Thinning(java.time.ZoneOffset.UTC).superfluous(all);
+        List<?> gone = new BackupRetentionPolicy(java.time.ZoneOffset.UTC).superfluous(all);
         all.removeAll(gone);
 
         assertThat(all.subList(0, 7)).as("a week of days").isNotEmpty().allSatisfy(it -> assertThat(it.at())

@@ -98,15 +98,15 @@ class NightlyBackupsIT {
         assertThat(onlyInRenamed).hasContent("renamed");
         assertThat(shared).as("a damaged copy is replaced").hasBinaryContent(original);
         assertThat(evidenceFiles()).isEqualTo(3);
-        assertThat(backups.look().failure()).isNull();
+        assertThat(backups.currentStatus().failure()).isNull();
 
         sql("UPDATE document SET name = 'confidential.pdf'");
         Files.delete(place.all().get(0).file());
         backups.next();
 
         assertThat(place.all()).as("a backup with problems is kept").hasSize(2);
-        assertThat(backups.look().late()).isTrue();
-        assertThat(backups.look().failure()).contains("type 'file'").doesNotContain("confidential");
+        assertThat(backups.currentStatus().late()).isTrue();
+        assertThat(backups.currentStatus().failure()).contains("type 'file'").doesNotContain("confidential");
     }
 
     /** @return the stored evidence file that only this backup needs */

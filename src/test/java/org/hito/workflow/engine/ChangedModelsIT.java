@@ -16,7 +16,7 @@ import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.TaskService;
 import org.camunda.bpm.engine.runtime.Job;
 import org.camunda.bpm.engine.task.Task;
-import org.hito.admin.ExecutorTurn;
+import org.hito.admin.JobRunner;
 import org.hito.creation.phase.CreationScene;
 import org.hito.platform.startup.StartupRefused;
 import org.hito.testing.Answer;
@@ -44,7 +44,7 @@ class ChangedModelsIT extends ReleaseTestBase {
     TaskService tasks;
 
     @Autowired
-    ExecutorTurn executor;
+    JobRunner executor;
 
     @Test
     void running_work_shows_the_diagram_steps_and_texts_of_its_own_version() {

@@ -17,7 +17,7 @@ class BackupApi {
 
     @GetMapping("/api/backups")
     @Operation(summary = "Read the status of backups")
-    Backups.BackupStanding standing() {
-        return backups.standing();
+    Backups.BackupStatus standing() {
+        return backups.status();
     }
 }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.admin.invitation.PeopleImporter;
 import org.hito.admin.invitation.SendInvitationList;
-import org.hito.admin.invitation.SendInvitationList.InvitedOfList;
+import org.hito.admin.invitation.SendInvitationList.InvitedListEntry;
 import org.hito.command.Commands;
 import org.hito.command.NotACommand;
 import org.hito.command.Target;
@@ -89,9 +89,9 @@ class InvitationListPages {
     /** The links are shown only in this response. */
     @PostMapping("/{id}/send")
     ModelAndView send(@PathVariable UUID id, HttpServletRequest request, RedirectAttributes redirect) {
-        List<InvitedOfList> sent =
+        List<InvitedListEntry> sent =
                 commands.run(SendInvitationList.class, Target.of(request).withId(id));
-        List<InvitedOfList> byHand =
+        List<InvitedListEntry> byHand =
                 sent.stream().filter(it -> it.sent().path() != null).toList();
         if (byHand.isEmpty()) {
             redirect.addFlashAttribute("notice", "identity.list.sent");

@@ -11,7 +11,7 @@ import java.util.Set;
 import org.hito.platform.backup.BackupPlace.Kept;
 
 /** The retention policy for backups: the last backup of each of seven days, five weeks and twelve months is retained. */
-record Thinning(ZoneId zone) {
+record BackupRetentionPolicy(ZoneId zone) {
 
     private static final int DAYS = 7;
     private static final int WEEKS = 5;

@@ -10,19 +10,19 @@ import org.springframework.stereotype.Component;
 
 /** Warns administrators on their start page that backups are failing. */
 @Component
-class BackupAwaited implements AwaitedActs {
+class BackupPendingActions implements AwaitedActs {
 
     private final Backups backups;
     private final People people;
 
-    BackupAwaited(Backups backups, People people) {
+    BackupPendingActions(Backups backups, People people) {
         this.backups = backups;
         this.people = people;
     }
 
     @Override
     public List<AwaitedAct> mine() {
-        return people.current().has(Role.ADMINISTRATOR) && backups.look().late()
+        return people.current().has(Role.ADMINISTRATOR) && backups.currentStatus().late()
                 ? List.of(new AwaitedAct("upkeep.backup.awaited", Map.of(), "/incidents"))
                 : List.of();
     }

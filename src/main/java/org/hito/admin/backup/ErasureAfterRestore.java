@@ -13,14 +13,14 @@ import org.springframework.stereotype.Component;
  * after it was made.
  */
 @Component
-class ErasedAgain {
+class ErasureAfterRestore {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ErasedAgain.class);
+    private static final Logger LOG = LoggerFactory.getLogger(ErasureAfterRestore.class);
 
     private final Restorations restorations;
     private final StandingErasures erasures;
 
-    ErasedAgain(Restorations restorations, StandingErasures erasures) {
+    ErasureAfterRestore(Restorations restorations, StandingErasures erasures) {
         this.restorations = restorations;
         this.erasures = erasures;
     }

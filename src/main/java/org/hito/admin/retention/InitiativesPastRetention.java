@@ -12,11 +12,11 @@ import org.springframework.stereotype.Component;
 
 /** Finds closed initiatives that have been inactive for longer than the legal retention period. */
 @Component
-class EndedInitiatives {
+class InitiativesPastRetention {
 
     private final JdbcClient jdbc;
 
-    EndedInitiatives(JdbcClient jdbc) {
+    InitiativesPastRetention(JdbcClient jdbc) {
         this.jdbc = jdbc;
     }
 

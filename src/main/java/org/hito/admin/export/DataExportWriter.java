@@ -34,7 +34,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Writes a consistent snapshot of all records and files as a ZIP. Rows are streamed, so their number does not matter. */
 @Component
-class WriteTakeout {
+class DataExportWriter {
 
     private static final int ROWS_AT_ONCE = 500;
     private static final String FILES = "document_view WHERE id NOT IN (SELECT id FROM hito_past.withdrawn_documents)";
@@ -45,13 +45,13 @@ class WriteTakeout {
             LEFT JOIN audit_value v ON v.stream = e.stream AND v.seq = e.seq ORDER BY e.stream, e.seq
             """;
 
-    private final Records records;
+    private final ExportedTables exportedTables;
     private final JdbcTemplate rows;
     private final TransactionTemplate snapshot;
     private final JsonMapper json;
 
-    WriteTakeout(Records records, DataSource data, PlatformTransactionManager transactions, JsonMapper json) {
-        this.records = records;
+    DataExportWriter(ExportedTables exportedTables, DataSource data, PlatformTransactionManager transactions, JsonMapper json) {
+        this.exportedTables = exportedTables;
         this.json = json;
         rows = new JdbcTemplate(data);
         rows.setFetchSize(ROWS_AT_ONCE);
@@ -62,7 +62,7 @@ class WriteTakeout {
 
     /** @param percent receives the progress */
     void to(OutputStream out, IntConsumer percent) throws IOException {
-        try (ZipOutputStream zip = new ZipOutputStream(new Left(out), StandardCharsets.UTF_8)) {
+        try (ZipOutputStream zip = new ZipOutputStream(new NonClosingStream(out), StandardCharsets.UTF_8)) {
             snapshot.executeWithoutResult(status -> {
                 try {
                     all(zip, percent);
@@ -76,7 +76,7 @@ class WriteTakeout {
     }
 
     private void all(ZipOutputStream zip, IntConsumer percent) throws IOException {
-        List<Records.Kind> kinds = records.kinds();
+        List<ExportedTables.Kind> kinds = exportedTables.kinds();
         int files = Objects.requireNonNull(rows.queryForObject("SELECT count(*) FROM " + FILES, Integer.class));
         int steps = kinds.size() + 1 + files;
         int done = 0;
@@ -86,7 +86,7 @@ class WriteTakeout {
         }
         begin(zip, "format.json");
         zip.write(json.writerWithDefaultPrettyPrinter().writeValueAsBytes(Map.of("version", 1, "records", kinds)));
-        for (Records.Kind kind : kinds) {
+        for (ExportedTables.Kind kind : kinds) {
             table(zip, kind.name(), kind.select());
             percent.accept(100 * ++done / steps);
         }
@@ -188,9 +188,9 @@ class WriteTakeout {
     }
 
     /** Leaves the underlying stream open for the caller to close. */
-    private static final class Left extends FilterOutputStream {
+    private static final class NonClosingStream extends FilterOutputStream {
 
-        Left(OutputStream out) {
+        NonClosingStream(OutputStream out) {
             super(out);
         }
 

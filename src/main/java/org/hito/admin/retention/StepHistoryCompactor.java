@@ -18,7 +18,7 @@ import org.springframework.transaction.support.TransactionTemplate;
  * reads from it are preserved.
  */
 @Component
-class OldSteps {
+class StepHistoryCompactor {
 
     private static final int AT_ONCE = 50;
 
@@ -29,7 +29,7 @@ class OldSteps {
     private final Clock clock;
     private final Duration keep;
 
-    OldSteps(
+    StepHistoryCompactor(
             EndedProcesses ended,
             CaseHolds holds,
             Departures departures,
@@ -52,18 +52,18 @@ class OldSteps {
 
     /** Does nothing while a retention hold covers all data. */
     @Scheduled(initialDelayString = "10m", fixedDelayString = "1h")
-    void move() {
+    void compact() {
         if (keep.isZero() || holds.onEverything()) {
             return;
         }
         Instant before = clock.instant().minus(keep);
         int moved = AT_ONCE;
         while (moved == AT_ONCE && !Thread.currentThread().isInterrupted()) {
-            moved = some(before);
+            moved = compactBatch(before);
         }
     }
 
-    private int some(Instant endedBefore) {
+    private int compactBatch(Instant endedBefore) {
         Integer moved = transaction.execute(status -> {
             int some = ended.takeOver(endedBefore, AT_ONCE);
             departures.note(StoredKind.STEPS, some);

@@ -7,11 +7,11 @@ import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
-import org.hito.admin.retention.KeepingOverview;
-import org.hito.admin.retention.LeftBehind;
+import org.hito.admin.retention.RetentionOverview;
+import org.hito.admin.retention.SoleAssigneeTasks;
 import org.hito.admin.retention.PersonErasure;
-import org.hito.admin.retention.StoredRoom;
-import org.hito.admin.retention.StoredRoom.Stored;
+import org.hito.admin.retention.StorageUsage;
+import org.hito.admin.retention.StorageUsage.Usage;
 import org.hito.identity.erasure.ErasablePeople.Due;
 import org.hito.identity.erasure.Erasure;
 import org.hito.identity.erasure.Ground;
@@ -27,14 +27,14 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** The REST endpoints for data retention. Auditors and administrators can read; only administrators can make changes. */
 @RestController
-class KeepingApi {
+class RetentionApi {
 
-    private final KeepingOverview overview;
+    private final RetentionOverview overview;
     private final PersonErasure erasure;
-    private final StoredRoom room;
-    private final LeftBehind left;
+    private final StorageUsage room;
+    private final SoleAssigneeTasks left;
 
-    KeepingApi(KeepingOverview overview, PersonErasure erasure, StoredRoom room, LeftBehind left) {
+    RetentionApi(RetentionOverview overview, PersonErasure erasure, StorageUsage room, SoleAssigneeTasks left) {
         this.left = left;
         this.overview = overview;
         this.erasure = erasure;
@@ -45,20 +45,20 @@ class KeepingApi {
     record Kept(KeptFor name, @Nullable Integer years) {}
 
     record Retention(
-            List<Kept> classes, List<Overdue> due, List<Standing> holds, List<Gone> erased, List<Stored> stored) {}
+            List<Kept> classes, List<Overdue> due, List<HoldJson> holds, List<ErasureJson> erased, List<Usage> stored) {}
 
     record Overdue(KeptFor kept, String name, Instant since, String path) {}
 
     /** @param about the person or contact, or null for all data */
     @Schema(name = "Standing")
-    record Standing(UUID id, @Nullable UUID about, String grounds, Instant setAt, @Nullable Instant liftedAt) {}
+    record HoldJson(UUID id, @Nullable UUID about, String grounds, Instant setAt, @Nullable Instant liftedAt) {}
 
     /**
      * @param entry the number of the entry in the system's audit log that lists what was erased and what was retained
      * @param until the end of the legal retention period of the remaining data, or null
      */
     @Schema(name = "Gone")
-    record Gone(String kind, UUID id, Ground ground, Instant at, long entry, @Nullable LocalDate until) {}
+    record ErasureJson(String kind, UUID id, Ground ground, Instant at, long entry, @Nullable LocalDate until) {}
 
     @GetMapping("/api/retention")
     @Operation(operationId = "keeping_show", summary = "Read the retention periods, holds, due and past erasures, and storage use")
@@ -67,9 +67,9 @@ class KeepingApi {
                 Arrays.stream(KeptFor.values())
                         .map(it -> new Kept(it, it.years()))
                         .toList(),
-                overview.due().stream().map(KeepingApi::overdue).toList(),
-                overview.holds().stream().map(KeepingApi::standing).toList(),
-                overview.erased().stream().map(KeepingApi::gone).toList(),
+                overview.due().stream().map(RetentionApi::overdue).toList(),
+                overview.holds().stream().map(RetentionApi::holdJson).toList(),
+                overview.erased().stream().map(RetentionApi::erasureJson).toList(),
                 room.all());
     }
 
@@ -77,19 +77,19 @@ class KeepingApi {
         return new Overdue(it.kept(), it.name(), it.since(), it.path());
     }
 
-    private static Standing standing(Hold it) {
-        return new Standing(it.id(), it.about(), it.grounds(), it.setAt(), it.liftedAt());
+    private static HoldJson holdJson(Hold it) {
+        return new HoldJson(it.id(), it.about(), it.grounds(), it.setAt(), it.liftedAt());
     }
 
-    private static Gone gone(Erased it) {
-        return new Gone(it.kind(), it.id(), it.ground(), it.at(), it.entry(), it.until());
+    private static ErasureJson erasureJson(Erased it) {
+        return new ErasureJson(it.kind(), it.id(), it.ground(), it.at(), it.entry(), it.until());
     }
 
     @GetMapping("/api/people/{id}/waiting")
     @Operation(operationId = "keeping_waiting", 
             summary = "List the work that only this person can do",
             description = "This work stays undone if the account is closed.")
-    List<LeftBehind.Waiting> waiting(@PathVariable String id) {
+    List<SoleAssigneeTasks.WaitingTask> waiting(@PathVariable String id) {
         return left.by(of(id));
     }
 
@@ -97,7 +97,7 @@ class KeepingApi {
     @GetMapping("/api/people/{id}/erasure")
     @Operation(operationId = "keeping_look", summary = "Preview which of a person's data an erasure would remove")
     Erasure.Outlook look(@PathVariable String id) {
-        return erasure.look(of(id));
+        return erasure.preview(of(id));
     }
 
     private static UUID of(String id) {

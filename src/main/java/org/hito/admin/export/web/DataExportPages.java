@@ -4,7 +4,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.hito.admin.export.TakeEverything;
+import org.hito.admin.export.CommunityDataExport;
 import org.hito.command.NotACommand;
 import org.hito.platform.web.ExpensiveExport;
 import org.springframework.stereotype.Controller;
@@ -14,11 +14,11 @@ import org.springframework.web.bind.annotation.PostMapping;
 
 /** The page on which an administrator prepares and downloads the export of all of the community's data. */
 @Controller
-class TakeoutPages {
+class DataExportPages {
 
-    private final TakeEverything everything;
+    private final CommunityDataExport everything;
 
-    TakeoutPages(TakeEverything everything) {
+    DataExportPages(CommunityDataExport everything) {
         this.everything = everything;
     }
 
@@ -40,7 +40,7 @@ class TakeoutPages {
     @ExpensiveExport
     void take(HttpServletResponse response) throws IOException {
         Path file = everything.file();
-        TakeoutApi.zip(response);
+        DataExportApi.zip(response);
         response.setContentLengthLong(Files.size(file));
         Files.copy(file, response.getOutputStream());
     }

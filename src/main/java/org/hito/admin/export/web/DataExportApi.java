@@ -3,20 +3,20 @@ package org.hito.admin.export.web;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import org.hito.admin.export.TakeEverything;
+import org.hito.admin.export.CommunityDataExport;
 import org.hito.platform.web.ExpensiveExport;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /** The REST endpoint that streams the export of all of the community's data. */
 @RestController
-class TakeoutApi {
+class DataExportApi {
 
     private static final String ZIP = "application/zip";
 
-    private final TakeEverything everything;
+    private final CommunityDataExport everything;
 
-    TakeoutApi(TakeEverything everything) {
+    DataExportApi(CommunityDataExport everything) {
         this.everything = everything;
     }
 

@@ -22,7 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Checks that the administrator's full data export is readable without Hito and contains no secrets. */
 @DemoTest
-class TakeEverythingTest {
+class FullDataExportTest {
 
     @LocalServerPort
     int port;

@@ -11,12 +11,12 @@ import org.springframework.stereotype.Component;
 
 /** Alerts administrators on their start page to people who signed in through an external provider and are waiting for access. */
 @Component
-class NewcomersAwaited implements AwaitedActs {
+class NewcomersPendingActions implements AwaitedActs {
 
     private final Newcomers newcomers;
     private final People people;
 
-    NewcomersAwaited(Newcomers newcomers, People people) {
+    NewcomersPendingActions(Newcomers newcomers, People people) {
         this.newcomers = newcomers;
         this.people = people;
     }

@@ -13,14 +13,14 @@ import org.springframework.stereotype.Component;
 
 /** Alerts administrators on their start page to failed process steps, which only they can restart. */
 @Component
-class IncidentsAwaited implements AwaitedActs {
+class IncidentsPendingActions implements AwaitedActs {
 
     private final StuckJobs jobs;
     private final ModelIncidents modelIncidents;
     private final People people;
     private final ExternalTasks externalTasks;
 
-    IncidentsAwaited(StuckJobs jobs, ModelIncidents modelIncidents, People people, ExternalTasks externalTasks) {
+    IncidentsPendingActions(StuckJobs jobs, ModelIncidents modelIncidents, People people, ExternalTasks externalTasks) {
         this.jobs = jobs;
         this.modelIncidents = modelIncidents;
         this.people = people;

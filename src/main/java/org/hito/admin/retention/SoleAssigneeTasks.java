@@ -15,33 +15,33 @@ import org.springframework.stereotype.Component;
  * Lists the tasks that only one person can do, for the administrator who closes that account. It omits the tasks' subjects,
  * which administrators may not see.
  */
-@Component("leftBehind")
-public class LeftBehind {
+@Component("soleAssigneeTasks")
+public class SoleAssigneeTasks {
 
     private static final int MOST = 30;
 
     /** @param due the due date, or null */
     @Schema(name = "Waiting")
-    public record Waiting(String name, @Nullable Instant due) {}
+    public record WaitingTask(String name, @Nullable Instant due) {}
 
     private final InboxTasks tasks;
     private final TaskNames names;
     private final People people;
 
-    LeftBehind(InboxTasks tasks, TaskNames names, People people) {
+    SoleAssigneeTasks(InboxTasks tasks, TaskNames names, People people) {
         this.tasks = tasks;
         this.names = names;
         this.people = people;
     }
 
     /** The first tasks, by due date. */
-    public List<Waiting> by(UUID person) {
-        KeepingOverview.reader(people);
+    public List<WaitingTask> by(UUID person) {
+        RetentionOverview.requireReader(people);
         UUID known = people.find(person)
                 .orElseThrow(() -> new NotFound("problem.person-not-found"))
                 .id();
         return tasks.onlyFor(known, MOST).stream()
-                .map(it -> new Waiting(names.of(it), it.due()))
+                .map(it -> new WaitingTask(names.of(it), it.due()))
                 .toList();
     }
 }

@@ -16,7 +16,7 @@ import org.springframework.stereotype.Component;
 
 /** Reports the database space used by each kind of data, and its last automatic cleanup. */
 @Component
-public class StoredRoom {
+public class StorageUsage {
 
     /**
      * @param bytes including indexes and reusable free space
@@ -24,15 +24,15 @@ public class StoredRoom {
      * @param gone the last cleanup, or null if there was none
      */
     @Schema(name = "Stored")
-    public record Stored(StoredKind kind, long bytes, @Nullable Long days, @Nullable LastGone gone) {}
+    public record Usage(StoredKind kind, long bytes, @Nullable Long days, @Nullable LastGone gone) {}
 
     private final JdbcClient jdbc;
     private final Departures departures;
     private final MailsKept mails;
-    private final OldSteps steps;
+    private final StepHistoryCompactor steps;
     private final People people;
 
-    StoredRoom(JdbcClient jdbc, Departures departures, MailsKept mails, OldSteps steps, People people) {
+    StorageUsage(JdbcClient jdbc, Departures departures, MailsKept mails, StepHistoryCompactor steps, People people) {
         this.jdbc = jdbc;
         this.departures = departures;
         this.mails = mails;
@@ -40,8 +40,8 @@ public class StoredRoom {
         this.people = people;
     }
 
-    public List<Stored> all() {
-        KeepingOverview.reader(people);
+    public List<Usage> all() {
+        RetentionOverview.requireReader(people);
         Map<StoredKind, Long> bytes = new EnumMap<>(StoredKind.class);
         jdbc.sql(
                         """
@@ -54,7 +54,7 @@ public class StoredRoom {
                 });
         Map<StoredKind, LastGone> last = departures.last();
         return Arrays.stream(StoredKind.values())
-                .map(it -> new Stored(it, bytes.getOrDefault(it, 0L), days(it), last.get(it)))
+                .map(it -> new Usage(it, bytes.getOrDefault(it, 0L), days(it), last.get(it)))
                 .toList();
     }
 

@@ -32,9 +32,9 @@ import org.springframework.transaction.support.TransactionTemplate;
  * prepared first, one at a time, and is available for an hour.
  */
 @Component
-public class TakeEverything {
+public class CommunityDataExport {
 
-    private static final Logger LOG = LoggerFactory.getLogger(TakeEverything.class);
+    private static final Logger LOG = LoggerFactory.getLogger(CommunityDataExport.class);
     private static final Duration KEPT = Duration.ofHours(1);
 
     public enum State {
@@ -58,7 +58,7 @@ public class TakeEverything {
 
     private final AtomicReference<@Nullable Prepared> prepared = new AtomicReference<>();
     private final StandingErasures erasures;
-    private final WriteTakeout write;
+    private final DataExportWriter write;
     private final People people;
     private final Trail trail;
     private final TransactionTemplate transaction;
@@ -69,8 +69,8 @@ public class TakeEverything {
         return thread;
     });
 
-    TakeEverything(
-            WriteTakeout write,
+    CommunityDataExport(
+            DataExportWriter write,
             StandingErasures erasures,
             People people,
             Trail trail,
@@ -116,7 +116,7 @@ public class TakeEverything {
     }
 
     private void write() {
-        Prepared made = written();
+        Prepared made = writeFile();
         prepared.set(made);
         if (made.state() == State.MADE) {
             outdateIfErased(made);
@@ -146,7 +146,7 @@ public class TakeEverything {
         }
     }
 
-    private Prepared written() {
+    private Prepared writeFile() {
         Instant since = clock.instant();
         try {
             long erased = erasures.last();

@@ -19,21 +19,21 @@ import org.springframework.stereotype.Component;
 
 /** The data retention overview for auditors and administrators: data due for erasure, holds and past erasures. */
 @Component
-public class KeepingOverview {
+public class RetentionOverview {
 
     /** The maximum number of search results per kind of person. A longer search text narrows them. */
     private static final int MOST = 20;
 
     private final ObjectProvider<ErasablePeople> erasable;
-    private final EndedInitiatives initiatives;
+    private final InitiativesPastRetention initiatives;
     private final CaseHolds holds;
     private final StandingErasures erasures;
     private final People people;
     private final Clock clock;
 
-    KeepingOverview(
+    RetentionOverview(
             ObjectProvider<ErasablePeople> erasable,
-            EndedInitiatives initiatives,
+            InitiativesPastRetention initiatives,
             CaseHolds holds,
             StandingErasures erasures,
             People people,
@@ -46,7 +46,7 @@ public class KeepingOverview {
         this.clock = clock;
     }
 
-    static void reader(People people) {
+    static void requireReader(People people) {
         PersonView reader = people.current();
         if (!reader.oversees()) {
             throw new NotAllowed("problem.administrators-only");
@@ -55,7 +55,7 @@ public class KeepingOverview {
 
     /** The data whose retention period has ended, oldest first. Nothing is erased automatically. */
     public List<Due> due() {
-        reader(people);
+        requireReader(people);
         return Stream.concat(
                         initiatives.due(clock.instant()).stream(),
                         erasable.stream().flatMap(it -> it.due(clock.instant()).stream()))
@@ -64,7 +64,7 @@ public class KeepingOverview {
     }
 
     /** Searches people by name or address, as given in an erasure request. Only users who may erase data can search. */
-    public List<Met> met(String words) {
+    public List<Met> search(String words) {
         people.require(Role.ADMINISTRATOR);
         String pattern = "%" + words.strip().replaceAll("[\\\\%_]", "\\\\$0") + "%";
         return words.isBlank()
@@ -75,12 +75,12 @@ public class KeepingOverview {
     }
 
     public List<Hold> holds() {
-        reader(people);
+        requireReader(people);
         return holds.all();
     }
 
     public List<StandingErasures.Erased> erased() {
-        reader(people);
+        requireReader(people);
         return erasures.inTrail();
     }
 }

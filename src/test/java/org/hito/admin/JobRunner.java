@@ -10,11 +10,11 @@ import org.springframework.boot.test.context.TestComponent;
 
 /** Runs a job once as the job executor does, its failure included, but now and in this thread. */
 @TestComponent
-public class ExecutorTurn {
+public class JobRunner {
 
     private final ProcessEngine engine;
 
-    ExecutorTurn(ProcessEngine engine) {
+    JobRunner(ProcessEngine engine) {
         this.engine = engine;
     }
 

@@ -15,7 +15,7 @@ import org.springframework.stereotype.Component;
  */
 @Component
 @DirectTableAccess("The data export copies every table.")
-class Records {
+class ExportedTables {
 
     private static final String FOUND =
             """
@@ -45,7 +45,7 @@ class Records {
 
     private final JdbcClient jdbc;
 
-    Records(JdbcClient jdbc) {
+    ExportedTables(JdbcClient jdbc) {
         this.jdbc = jdbc;
     }
 

@@ -6,12 +6,12 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.admin.retention.ErasePerson;
-import org.hito.admin.retention.KeepingOverview;
-import org.hito.admin.retention.LeftBehind;
+import org.hito.admin.retention.RetentionOverview;
+import org.hito.admin.retention.SoleAssigneeTasks;
 import org.hito.admin.retention.PersonErasure;
 import org.hito.admin.retention.SetRetentionHold;
-import org.hito.admin.retention.StoredRoom;
-import org.hito.admin.retention.StoredRoom.Stored;
+import org.hito.admin.retention.StorageUsage;
+import org.hito.admin.retention.StorageUsage.Usage;
 import org.hito.command.Commands;
 import org.hito.command.None;
 import org.hito.identity.People;
@@ -31,26 +31,26 @@ import org.springframework.web.bind.annotation.RequestParam;
 
 /** The pages for data retention and for erasing a person's data, for auditors and administrators. */
 @Controller
-class KeepingPages {
+class RetentionPages {
 
     private static final String PAGE = "redirect:/retention";
 
-    private final KeepingOverview overview;
+    private final RetentionOverview overview;
     private final PersonErasure erasure;
     private final People people;
     private final MailsKept mails;
-    private final StoredRoom room;
-    private final LeftBehind left;
+    private final StorageUsage room;
+    private final SoleAssigneeTasks left;
     private final ErasePerson erase;
     private final Commands commands;
 
-    KeepingPages(
-            KeepingOverview overview,
+    RetentionPages(
+            RetentionOverview overview,
             PersonErasure erasure,
             People people,
             MailsKept mails,
-            StoredRoom room,
-            LeftBehind left,
+            StorageUsage room,
+            SoleAssigneeTasks left,
             ErasePerson erase,
             Commands commands) {
         this.left = left;
@@ -77,15 +77,15 @@ class KeepingPages {
         model.addAttribute("erased", overview.erased());
         model.addAttribute("classes", KeptFor.values());
         model.addAttribute("mailDays", mails.days());
-        List<Stored> stored = room.all();
+        List<Usage> stored = room.all();
         model.addAttribute("stored", stored);
         model.addAttribute(
-                "mostStored", stored.stream().mapToLong(Stored::bytes).max().orElseThrow());
+                "mostStored", stored.stream().mapToLong(Usage::bytes).max().orElseThrow());
         model.addAttribute("audits", people.current().has(Role.AUDITOR));
         boolean mayChange = commands.permits(SetRetentionHold.class, None.NONE);
         model.addAttribute("mayChange", mayChange);
         model.addAttribute("q", q);
-        model.addAttribute("met", mayChange ? overview.met(q) : List.of());
+        model.addAttribute("met", mayChange ? overview.search(q) : List.of());
         return "admin/retention";
     }
 
@@ -103,7 +103,7 @@ class KeepingPages {
     @GetMapping("/people/{id}/erasure")
     String person(@PathVariable String id, @RequestParam(defaultValue = "false") boolean whole, Model model) {
         UUID person = of(id);
-        Optional<Long> told = erasure.told(person);
+        Optional<Long> told = erasure.erasureEntry(person);
         if (told.isPresent()) {
             return PAGE + "#erasure-" + told.get();
         }
@@ -118,7 +118,7 @@ class KeepingPages {
         model.addAttribute("left", left.by(person));
         model.addAttribute("enters", view.enabled());
         model.addAttribute("roles", view.roles().stream().sorted().toList());
-        model.addAttribute("outlook", whole ? erasure.look(person) : null);
+        model.addAttribute("outlook", whole ? erasure.preview(person) : null);
         model.addAttribute("grounds", Ground.values());
         model.addAttribute(
                 "hindrance", hindrance.map(ProblemException::getMessage).orElse(null));

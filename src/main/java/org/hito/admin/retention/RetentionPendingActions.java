@@ -10,12 +10,12 @@ import org.springframework.stereotype.Component;
 
 /** Alerts administrators on their start page to data whose retention period has ended. */
 @Component
-class EndAwaited implements AwaitedActs {
+class RetentionPendingActions implements AwaitedActs {
 
-    private final KeepingOverview overview;
+    private final RetentionOverview overview;
     private final People people;
 
-    EndAwaited(KeepingOverview overview, People people) {
+    RetentionPendingActions(RetentionOverview overview, People people) {
         this.overview = overview;
         this.people = people;
     }

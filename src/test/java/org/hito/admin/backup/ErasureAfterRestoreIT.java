@@ -39,7 +39,7 @@ import org.springframework.util.FileSystemUtils;
 
 /** Checks that restoring an earlier backup does not bring back erased personal data. */
 @HitoTest
-class ErasedAgainIT {
+class ErasureAfterRestoreIT {
 
     @TempDir
     Path folder;

@@ -11,12 +11,12 @@ import org.springframework.stereotype.Component;
 
 /** Warns administrators on their start page that disk space is low. */
 @Component
-class DiskAwaited implements AwaitedActs {
+class DiskPendingActions implements AwaitedActs {
 
     private final DiskRoom room;
     private final People people;
 
-    DiskAwaited(DiskRoom room, People people) {
+    DiskPendingActions(DiskRoom room, People people) {
         this.room = room;
         this.people = people;
     }

@@ -33,12 +33,12 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /** Checks that process history reads the same after it has been archived from the engine's tables, years later. */
 @DemoTest
-class OldStepsIT {
+class StepHistoryCompactorIT {
 
     private static final String SECRET_OF_PAGE = "name=\"(_?csrf|_key)\" (value|content)=\"[^\"]*\"";
 
     @Autowired
-    OldSteps steps;
+    StepHistoryCompactor steps;
 
     @Autowired
     HistoryCheck history;
@@ -76,7 +76,7 @@ class OldStepsIT {
                 .toList();
         List<String> rows = rows(days);
         Map<String, String> answers = answers();
-        String trail = trail(now);
+        String trail = auditLog(now);
         assertThat(ended()).isPositive();
 
         clock.moveTo(now.plus(Duration.ofDays(731)));
@@ -84,7 +84,7 @@ class OldStepsIT {
         UUID hold = community.as(admin, () -> runner.run(
                         SetRetentionHold.class, Target.NONE, new SetRetentionHold.NewHold(null, "Caso 12"))
                 .id());
-        steps.move();
+        steps.compact();
         assertThat(count("engine_kept_process"))
                 .as("while a case holds everything")
                 .isZero();
@@ -96,19 +96,19 @@ class OldStepsIT {
             jdbc.sql("SELECT pg_advisory_xact_lock(hashtext('engine.ended'))::text")
                     .query(String.class)
                     .single();
-            CompletableFuture.runAsync(steps::move).join();
+            CompletableFuture.runAsync(steps::compact).join();
         });
         assertThat(count("engine_kept_process"))
                 .as("while another copy does it")
                 .isZero();
-        steps.move();
+        steps.compact();
         clock.moveTo(now);
 
         assertThat(ended()).isZero();
         assertThat(count("engine_kept_step")).isGreaterThan(100);
         assertThat(rows(days)).isEqualTo(rows);
         assertThat(answers()).isEqualTo(answers);
-        assertThat(trail(now)).isEqualTo(trail);
+        assertThat(auditLog(now)).isEqualTo(trail);
         archivedStepsAreStillComparedWithTheAuditLog();
         String retention = Answer.of(mvc, 200, get("/api/retention").with(as.person("admin")));
         assertThat(JsonPath.<List<Integer>>read(retention, "$.stored[?(@.kind == 'STEPS')].gone.number"))
@@ -183,7 +183,7 @@ class OldStepsIT {
     }
 
     /** Entries until then with all that they say. */
-    private String trail(Instant until) {
+    private String auditLog(Instant until) {
         return jdbc.sql(
                         """
                         SELECT count(*) || ' ' || md5(string_agg(encode(e.hash, 'hex') || coalesce(v.data, ''), '' ORDER BY e.stream, e.seq))
