@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.hito.assurance.search.TrailSearch;
+import org.hito.assurance.search.AuditSearch;
 import org.hito.audit.AuditStream;
 import org.hito.audit.History;
 import org.hito.audit.HistoryEntry;
@@ -111,7 +111,7 @@ class ToldDemonstrationIT {
     EntryLinks shown;
 
     @Autowired
-    TrailSearch search;
+    AuditSearch search;
 
     @Autowired
     CurrentActor actor;
@@ -456,7 +456,7 @@ class ToldDemonstrationIT {
 
     private boolean isFound(String sentence) {
         return search
-                .page(new TrailSearch.Asked(sentence, null, null, null, null, false, null), null, PageLimit.MAX)
+                .page(new AuditSearch.Criteria(sentence, null, null, null, null, false, null), null, PageLimit.MAX)
                 .items()
                 .stream()
                 .anyMatch(it -> it.sentence().equals(sentence));

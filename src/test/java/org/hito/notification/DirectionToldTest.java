@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
-import org.hito.assurance.finding.FindingHandedOn;
+import org.hito.assurance.finding.FindingReassigned;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.identity.People;
@@ -125,7 +125,7 @@ class DirectionToldTest {
         creation.as(
                 creation.person("auditora", "AUDITOR"),
                 () -> creation.inTransaction(() -> {
-                    events.publishEvent(new FindingHandedOn(finding, "Falta un recibo", before, now, true));
+                    events.publishEvent(new FindingReassigned(finding, "Falta un recibo", before, now, true));
                     return true;
                 }));
 

@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.hito.assurance.analysis.Change.Kind;
+import org.hito.assurance.analysis.VersionChange.Kind;
 import org.hito.form.FieldValidation;
 import org.hito.form.FormField;
 import org.hito.form.FormOption;
@@ -21,19 +21,19 @@ final class FormChanges {
 
     private FormChanges() {}
 
-    static List<Change> between(FormSchema before, FormSchema after, FormTexts texts) {
+    static List<VersionChange> between(FormSchema before, FormSchema after, FormTexts texts) {
         Map<String, FormField> old = questions(before);
         Map<String, FormField> now = questions(after);
         FormSchema oldNames = before.localised(texts);
         FormSchema names = after.localised(texts);
-        List<Change> changes = new ArrayList<>();
+        List<VersionChange> changes = new ArrayList<>();
         now.forEach((path, field) -> {
             FormField then = old.get(path);
             String name = name(names, path);
             if (then == null) {
-                changes.add(new Change(Kind.ADDED, path, name, null, null));
+                changes.add(new VersionChange(Kind.ADDED, path, name, null, null));
                 if (field.required()) {
-                    changes.add(new Change(Kind.REQUIRED, path, name, null, null));
+                    changes.add(new VersionChange(Kind.REQUIRED, path, name, null, null));
                 }
             } else {
                 compare(then, field, name, changes);
@@ -44,7 +44,7 @@ final class FormChanges {
         });
         old.keySet().stream()
                 .filter(it -> !now.containsKey(it))
-                .forEach(it -> changes.add(new Change(Kind.REMOVED, it, name(oldNames, it), null, null)));
+                .forEach(it -> changes.add(new VersionChange(Kind.REMOVED, it, name(oldNames, it), null, null)));
         return changes;
     }
 
@@ -64,15 +64,15 @@ final class FormChanges {
         }
     }
 
-    private static void compare(FormField then, FormField now, String name, List<Change> changes) {
+    private static void compare(FormField then, FormField now, String name, List<VersionChange> changes) {
         if (!then.label().equals(now.label())) {
-            changes.add(new Change(Kind.RENAMED, now.path(), name, then.label(), now.label()));
+            changes.add(new VersionChange(Kind.RENAMED, now.path(), name, then.label(), now.label()));
         }
         if (then.required() != now.required()) {
-            changes.add(new Change(now.required() ? Kind.REQUIRED : Kind.OPTIONAL, now.path(), name, null, null));
+            changes.add(new VersionChange(now.required() ? Kind.REQUIRED : Kind.OPTIONAL, now.path(), name, null, null));
         }
         if (!rest(then).equals(rest(now))) {
-            changes.add(new Change(Kind.CHANGED, now.path(), name, null, null));
+            changes.add(new VersionChange(Kind.CHANGED, now.path(), name, null, null));
         }
     }
 
@@ -81,15 +81,15 @@ final class FormChanges {
      *
      * @param oldNames the old options, in the user's language
      */
-    private static Change choices(
+    private static VersionChange choices(
             FormField then, FormField now, String name, List<FormOption> oldNames, List<FormOption> names) {
         boolean moved = Set.copyOf(then.options()).equals(Set.copyOf(now.options()));
-        return new Change(
+        return new VersionChange(
                 Kind.CHANGED,
                 now.path(),
                 name,
-                said(moved ? then.options() : without(then.options(), now.options()), now.options(), oldNames),
-                said(moved ? now.options() : without(now.options(), then.options()), then.options(), names));
+                labels(moved ? then.options() : without(then.options(), now.options()), now.options(), oldNames),
+                labels(moved ? now.options() : without(now.options(), then.options()), then.options(), names));
     }
 
     private static List<FormOption> without(List<FormOption> options, List<FormOption> others) {
@@ -97,7 +97,7 @@ final class FormChanges {
     }
 
     /** An option whose label differs between the versions is shown untranslated, because both share one translation. */
-    private static String said(List<FormOption> options, List<FormOption> others, List<FormOption> names) {
+    private static String labels(List<FormOption> options, List<FormOption> others, List<FormOption> names) {
         return options.stream()
                 .map(it -> others.stream()
                                 .anyMatch(other -> other.value().equals(it.value())

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
-import org.hito.assurance.analysis.Change.Kind;
+import org.hito.assurance.analysis.VersionChange.Kind;
 import org.hito.workflow.engine.Models.Part;
 
 /**
@@ -35,46 +35,46 @@ final class ModelChanges {
         this.names = names;
     }
 
-    static List<Change> between(List<Part> before, List<Part> after, BiFunction<String, String, String> names) {
+    static List<VersionChange> between(List<Part> before, List<Part> after, BiFunction<String, String, String> names) {
         return new ModelChanges(before, after, names).all();
     }
 
-    private List<Change> all() {
-        List<Change> changes = new ArrayList<>();
+    private List<VersionChange> all() {
+        List<VersionChange> changes = new ArrayList<>();
         for (String id : named(now)) {
             Part part = Objects.requireNonNull(now.get(id));
             if (both.contains(id)) {
                 compare(Objects.requireNonNull(old.get(id)), part, changes);
             } else {
-                changes.add(new Change(Kind.ADDED, id, name(part), null, null));
+                changes.add(new VersionChange(Kind.ADDED, id, name(part), null, null));
             }
         }
         named(old).stream()
                 .filter(it -> !both.contains(it))
                 .forEach(it -> changes.add(
-                        new Change(Kind.REMOVED, it, name(Objects.requireNonNull(old.get(it))), null, null)));
+                        new VersionChange(Kind.REMOVED, it, name(Objects.requireNonNull(old.get(it))), null, null)));
         return changes;
     }
 
-    private void compare(Part then, Part part, List<Change> changes) {
-        Set<String> behind = follows(then, old);
-        Set<String> behindNow = follows(part, now);
+    private void compare(Part then, Part part, List<VersionChange> changes) {
+        Set<String> behind = predecessors(then, old);
+        Set<String> behindNow = predecessors(part, now);
         if (!behind.equals(behindNow)) {
-            changes.add(new Change(Kind.MOVED, part.id(), name(part), said(behind), said(behindNow)));
+            changes.add(new VersionChange(Kind.MOVED, part.id(), name(part), joinNames(behind), joinNames(behindNow)));
         }
         if (!Objects.equals(then.name(), part.name())) {
-            changes.add(new Change(Kind.RENAMED, part.id(), name(part), then.name(), part.name()));
+            changes.add(new VersionChange(Kind.RENAMED, part.id(), name(part), then.name(), part.name()));
         }
         if (!Objects.equals(then.doneBy(), part.doneBy())) {
-            changes.add(new Change(Kind.GIVEN, part.id(), name(part), then.doneBy(), part.doneBy()));
+            changes.add(new VersionChange(Kind.GIVEN, part.id(), name(part), then.doneBy(), part.doneBy()));
         }
         if (!Objects.equals(then.leadsTo(), part.leadsTo())) {
-            changes.add(new Change(Kind.CHANGED, part.id(), name(part), null, null));
+            changes.add(new VersionChange(Kind.CHANGED, part.id(), name(part), null, null));
         }
     }
 
     /** The step's nearest predecessors that exist in both versions. */
-    private Set<String> follows(Part part, Map<String, Part> version) {
+    private Set<String> predecessors(Part part, Map<String, Part> version) {
         Set<String> found = new TreeSet<>();
         Set<String> seen = new HashSet<>();
         Deque<String> back = new ArrayDeque<>(part.after());
@@ -89,7 +89,7 @@ final class ModelChanges {
         return found;
     }
 
-    private String said(Set<String> ids) {
+    private String joinNames(Set<String> ids) {
         return ids.stream().map(it -> name(Objects.requireNonNull(now.get(it)))).collect(Collectors.joining(", "));
     }
 

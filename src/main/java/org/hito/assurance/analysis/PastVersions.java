@@ -32,7 +32,7 @@ import org.springframework.stereotype.Component;
 public class PastVersions {
 
     /** A form or model with the versions in which it changed, oldest first. */
-    public record Thing(Kind kind, String key, String name, List<Version> versions) {}
+    public record VersionedResource(Kind kind, String key, String name, List<Version> versions) {}
 
     /**
      * @param asked the requested version
@@ -40,13 +40,13 @@ public class PastVersions {
      * @param other the version that it is compared with, or null for the first
      * @param questions the questions, if it is a form
      */
-    public record Shown(
-            Thing thing,
+    public record VersionComparison(
+            VersionedResource thing,
             int asked,
             Version version,
             @Nullable Version other,
-            List<Change> changes,
-            List<AskedQuestion> questions) {}
+            List<VersionChange> changes,
+            List<FormQuestion> questions) {}
 
     private final DeployedVersions versions;
     private final DeployedSources sources;
@@ -77,7 +77,7 @@ public class PastVersions {
      * @param of the key and version, as audit entries name them: {@code record-commitments:3}
      * @param with the version to compare with, or null for the previous one
      */
-    public Shown show(String of, @Nullable Integer with) {
+    public VersionComparison show(String of, @Nullable Integer with) {
         Kind kind = kind(source(of));
         int colon = of.lastIndexOf(':');
         int asked = Integer.parseInt(of.substring(colon + 1));
@@ -88,8 +88,8 @@ public class PastVersions {
         Version other = with == null
                 ? inForce(all, version.version() - 1).orElse(null)
                 : inForce(all, with).orElseThrow(() -> new NotFound("problem.version-not-found"));
-        return new Shown(
-                new Thing(version.kind(), key, name(version), all),
+        return new VersionComparison(
+                new VersionedResource(version.kind(), key, name(version), all),
                 asked,
                 version,
                 other,
@@ -103,16 +103,16 @@ public class PastVersions {
     }
 
     /** All resources of a kind that were ever deployed, most recently changed first. */
-    public List<Thing> all(Kind kind) {
+    public List<VersionedResource> all(Kind kind) {
         return versions.of(null).stream()
                 .filter(it -> it.kind() == kind)
                 .collect(Collectors.groupingBy(Version::key))
                 .values()
                 .stream()
-                .map(it -> new Thing(kind, last(it).key(), name(last(it)), it))
-                .sorted(Comparator.comparing((Thing it) -> last(it.versions()).since())
+                .map(it -> new VersionedResource(kind, last(it).key(), name(last(it)), it))
+                .sorted(Comparator.comparing((VersionedResource it) -> last(it.versions()).since())
                         .reversed()
-                        .thenComparing(Thing::name))
+                        .thenComparing(VersionedResource::name))
                 .toList();
     }
 
@@ -128,7 +128,7 @@ public class PastVersions {
         return all.stream().filter(it -> it.version() <= version).reduce((one, later) -> later);
     }
 
-    private List<Change> changes(Version before, Version after) {
+    private List<VersionChange> changes(Version before, Version after) {
         return switch (after.kind()) {
             case FORM -> FormChanges.between(form(before).schema(), form(after).schema(), texts(form(after)));
             case MODEL ->
@@ -140,7 +140,7 @@ public class PastVersions {
                         .map(this::withPeople)
                         .toList();
             case TABLE ->
-                TableChanges.between(
+                DecisionTableChanges.between(
                         decisions.rules(before.key(), before.version()),
                         decisions.rules(after.key(), after.version()),
                         number -> messages.getMessage("analysis.version.row", new Object[] {number}, locale()));
@@ -148,9 +148,9 @@ public class PastVersions {
     }
 
     /** Replaces the keys by which a model names a task's assignees with their labels. */
-    private Change withPeople(Change it) {
-        return it.kind() == Change.Kind.GIVEN
-                ? new Change(it.kind(), it.element(), it.name(), people(it.before()), people(it.after()))
+    private VersionChange withPeople(VersionChange it) {
+        return it.kind() == VersionChange.Kind.GIVEN
+                ? new VersionChange(it.kind(), it.element(), it.name(), people(it.before()), people(it.after()))
                 : it;
     }
 
@@ -165,8 +165,8 @@ public class PastVersions {
         return forms.in(version.deployment(), version.key());
     }
 
-    private List<AskedQuestion> questions(DeployedForm form) {
-        return AskedQuestion.of(form.schema().localised(texts(form)));
+    private List<FormQuestion> questions(DeployedForm form) {
+        return FormQuestion.of(form.schema().localised(texts(form)));
     }
 
     private String name(Version version) {

@@ -18,7 +18,7 @@ import org.hito.assurance.analysis.PerformanceReport.PathMetrics;
 import org.hito.assurance.analysis.PerformanceReport.ReleaseMetrics;
 import org.hito.assurance.analysis.PerformanceReport.StepMetrics;
 import org.hito.assurance.analysis.PerformanceScope.Scope;
-import org.hito.assurance.analysis.TimesOfSteps.Asked;
+import org.hito.assurance.analysis.StepDurations.Query;
 import org.hito.platform.NotFound;
 import org.hito.workflow.engine.ModelBranches;
 import org.hito.workflow.engine.ModelBranches.Branch;
@@ -40,7 +40,7 @@ import org.springframework.stereotype.Component;
 public class ProcessPerformance {
 
     private final PerformanceScope scopes;
-    private final TimesOfSteps times;
+    private final StepDurations times;
     private final ProcessStatistics statistics;
     private final ModelBranches branches;
     private final ReleaseNumbers releaseNumbers;
@@ -50,7 +50,7 @@ public class ProcessPerformance {
 
     ProcessPerformance(
             PerformanceScope scopes,
-            TimesOfSteps times,
+            StepDurations times,
             ProcessStatistics statistics,
             ModelBranches branches,
             ReleaseNumbers releaseNumbers,
@@ -71,9 +71,9 @@ public class ProcessPerformance {
      * @param release null for all releases together
      * @param compare a second release, or null
      */
-    public PerformanceReport report(Asked asked, @Nullable Integer release, @Nullable Integer compare) {
-        Scope scope = scopes.of(asked.initiative());
-        String process = times.known(asked);
+    public PerformanceReport report(Query query, @Nullable Integer release, @Nullable Integer compare) {
+        Scope scope = scopes.of(query.initiative());
+        String process = times.known(query);
         List<Definition> all = statistics.definitions(process);
         Map<String, Integer> numbers = releaseNumbers.byDeployment();
         Map<Integer, List<Definition>> byRelease = all.stream()

@@ -36,7 +36,7 @@ public record Finding(
         CLOSED
     }
 
-    public enum Act {
+    public enum Action {
         ANSWERED(Status.ANSWERED),
         /** The auditor returned the answer as incomplete. */
         RETURNED(Status.OPEN),
@@ -44,13 +44,13 @@ public record Finding(
 
         private final Status then;
 
-        Act(Status then) {
+        Action(Status then) {
             this.then = then;
         }
     }
 
     @Schema(name = "FindingStep")
-    public record Step(Act act, String words, UUID person, Instant at) {}
+    public record Step(Action act, String words, UUID person, Instant at) {}
 
     @JsonProperty
     public Status status() {
@@ -58,9 +58,9 @@ public record Finding(
     }
 
     /** Whether the person owns the finding or has answered it. */
-    boolean isOf(UUID person) {
+    boolean involves(UUID person) {
         return owner.equals(person)
-                || steps.stream().anyMatch(it -> it.act == Act.ANSWERED && it.person.equals(person));
+                || steps.stream().anyMatch(it -> it.act == Action.ANSWERED && it.person.equals(person));
     }
 
     /** The answer that is under review or was accepted, or null while one is pending. */
@@ -68,7 +68,7 @@ public record Finding(
         return status() == Status.OPEN
                 ? null
                 : steps.stream()
-                        .filter(it -> it.act == Act.ANSWERED)
+                        .filter(it -> it.act == Action.ANSWERED)
                         .reduce((earlier, later) -> later)
                         .orElse(null);
     }

@@ -76,7 +76,7 @@ class FindingRecords implements RecordDeclaration {
                                         SELECT id AS finding, number, title AS text, words, entry, owner AS person, due, writer AS actor,
                                           written_at AS "setAt" FROM finding
                                         """),
-                                FindingRecords::said)
+                                FindingRecords::unlessErased)
                         .since(TEXT, WORDS, "setAt"),
                 new Comparison(
                                 FINDING,
@@ -88,7 +88,7 @@ class FindingRecords implements RecordDeclaration {
                                         """
                                         SELECT finding, 'finding.' || lower(act) AS status, words, person AS actor, at AS "givenAt" FROM finding_step
                                         """),
-                                FindingRecords::said)
+                                FindingRecords::unlessErased)
                         .since(WORDS, "givenAt"),
                 new Comparison(
                         FINDING,
@@ -118,7 +118,7 @@ class FindingRecords implements RecordDeclaration {
     }
 
     /** Text of an erased person is removed from both the table and the audit log, so it is not compared. */
-    private static @Nullable Object said(String event, @Nullable Object value) {
+    private static @Nullable Object unlessErased(String event, @Nullable Object value) {
         return ErasedWords.areMarkedIn(value) ? UNTOLD : value;
     }
 

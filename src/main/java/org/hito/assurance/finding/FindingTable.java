@@ -48,7 +48,7 @@ class FindingTable {
     }
 
     /** Returns the next finding number. Other writers of a finding wait until this transaction ends. */
-    int next() {
+    int nextNumber() {
         jdbc.sql("SELECT pg_advisory_xact_lock(hashtext('finding.number'))::text")
                 .query(String.class)
                 .single();
@@ -96,7 +96,7 @@ class FindingTable {
     }
 
     /** Stores a reassignment. */
-    void handedOn(UUID finding, UUID owner, LocalDate due, UUID by, Instant at) {
+    void reassign(UUID finding, UUID owner, LocalDate due, UUID by, Instant at) {
         jdbc.sql(
                         """
                         INSERT INTO finding_handover (finding, ordinal, owner, due, given_by, at)

@@ -43,7 +43,7 @@ public class Findings implements SubjectLoader<Finding> {
     }
 
     public Finding get(UUID id) {
-        return past.there("finding", id, () -> known(id));
+        return past.there("finding", id, () -> visible(id));
     }
 
     @Override
@@ -56,27 +56,27 @@ public class Findings implements SubjectLoader<Finding> {
         return "/findings/" + finding.id();
     }
 
-    private Finding known(UUID id) {
+    private Finding visible(UUID id) {
         PersonView reader = people.current();
         return table.find(id)
-                .filter(it -> reader.has(Role.AUDITOR) || it.isOf(reader.id()))
-                .orElseThrow(() -> table.wasGivenTo(id, reader.id()) ? new AnsweredByOthers() : unknown());
+                .filter(it -> reader.has(Role.AUDITOR) || it.involves(reader.id()))
+                .orElseThrow(() -> table.wasGivenTo(id, reader.id()) ? new ReassignedFindingNotFound() : unknown());
     }
 
     /** The findings about an audit entry, identified by its stream and number. */
     public List<Finding> about(String entry) {
         PersonView reader = people.current();
         return table.about(entry).stream()
-                .filter(it -> reader.has(Role.AUDITOR) || it.isOf(reader.id()))
+                .filter(it -> reader.has(Role.AUDITOR) || it.involves(reader.id()))
                 .toList();
     }
 
     /** The people to whom a finding can be assigned: all enabled users except auditors. */
-    List<PersonView> answering() {
-        return answering(people);
+    List<PersonView> possibleOwners() {
+        return possibleOwners(people);
     }
 
-    static List<PersonView> answering(People people) {
+    static List<PersonView> possibleOwners(People people) {
         return people.enabled().stream().filter(it -> !it.has(Role.AUDITOR)).toList();
     }
 

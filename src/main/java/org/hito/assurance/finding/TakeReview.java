@@ -26,12 +26,12 @@ public class TakeReview implements ButtonCommand<Finding, Finding> {
     private static final String OWNER = "owner";
     private static final String JUDGE = "UserTask_JudgeAnswer";
 
-    private final FindingTrail trail;
+    private final FindingAuditWriter auditLog;
     private final InboxTasks tasks;
     private final People people;
 
-    TakeReview(FindingTrail trail, InboxTasks tasks, People people) {
-        this.trail = trail;
+    TakeReview(FindingAuditWriter auditLog, InboxTasks tasks, People people) {
+        this.auditLog = auditLog;
         this.tasks = tasks;
         this.people = people;
     }
@@ -59,7 +59,7 @@ public class TakeReview implements ButtonCommand<Finding, Finding> {
                 .filter(it -> it.businessKey().equals(finding.id().toString()))
                 .filter(it -> tasks.address(
                         it, List.of(Notices.key(OWNER, people.current().id()))))
-                .forEach(it -> trail.reviewTaken(finding));
+                .forEach(it -> auditLog.reviewTaken(finding));
         return finding;
     }
 

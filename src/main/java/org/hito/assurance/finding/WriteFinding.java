@@ -53,7 +53,7 @@ public class WriteFinding implements FormCommand<None, Finding> {
     private static final Pattern ENTRY = Pattern.compile("([a-z]+(?::[0-9a-f-]{36})?)/([0-9]{1,18})");
 
     private final FindingTable table;
-    private final FindingTrail trail;
+    private final FindingAuditWriter auditLog;
     private final History history;
     private final Processes processes;
     private final People people;
@@ -64,7 +64,7 @@ public class WriteFinding implements FormCommand<None, Finding> {
 
     WriteFinding(
             FindingTable table,
-            FindingTrail trail,
+            FindingAuditWriter auditLog,
             History history,
             Processes processes,
             People people,
@@ -73,7 +73,7 @@ public class WriteFinding implements FormCommand<None, Finding> {
             JsonMapper json,
             Clock clock) {
         this.table = table;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.history = history;
         this.processes = processes;
         this.people = people;
@@ -90,7 +90,7 @@ public class WriteFinding implements FormCommand<None, Finding> {
 
     @Override
     public FormPrefill prefill(None none) {
-        List<FormOption> owners = Findings.answering(people).stream()
+        List<FormOption> owners = Findings.possibleOwners(people).stream()
                 .map(it -> new FormOption(it.id().toString(), it.displayName()))
                 .toList();
         return new FormPrefill(
@@ -119,7 +119,7 @@ public class WriteFinding implements FormCommand<None, Finding> {
         WriteFindingForm form = input.validate(WriteFindingForm.class, this::errors);
         Finding made = new Finding(
                 UUID.randomUUID(),
-                table.next(),
+                table.nextNumber(),
                 form.title().strip(),
                 form.words().strip(),
                 form.entry(),
@@ -129,7 +129,7 @@ public class WriteFinding implements FormCommand<None, Finding> {
                 clock.instant(),
                 List.of());
         table.add(made);
-        trail.written(made);
+        auditLog.written(made);
         processes.start(PROCESS, made.id().toString(), Map.of());
         return made;
     }

@@ -33,11 +33,11 @@ public record Excerpt(
         Predicate<HeldValue> records,
         Set<String> evidence) {
 
-    Scope scope() {
+    ProofScope scope() {
         SortedMap<AuditStream, Predicate<HistoryEntry>> streams =
                 new TreeMap<>(Comparator.comparing(AuditStream::name));
         initiatives.forEach(it -> streams.put(AuditStream.initiative(it), entries));
-        return new Scope(
+        return new ProofScope(
                 name,
                 file,
                 streams,

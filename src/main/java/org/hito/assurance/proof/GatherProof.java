@@ -34,15 +34,15 @@ class GatherProof {
 
     private final HashedEntries entries;
     private final HeldRecords records;
-    private final PapersOfProof papers;
-    private final ModelsOfProof models;
+    private final ProofDocuments papers;
+    private final ProofModels models;
     private final TransactionTemplate moment;
 
     GatherProof(
             HashedEntries entries,
             HeldRecords records,
-            PapersOfProof papers,
-            ModelsOfProof models,
+            ProofDocuments papers,
+            ProofModels models,
             PlatformTransactionManager transactions) {
         this.entries = entries;
         this.records = records;
@@ -53,11 +53,11 @@ class GatherProof {
         moment.setReadOnly(true);
     }
 
-    Contents of(Scope scope) {
-        return Objects.requireNonNull(moment.execute(status -> new Gathering(scope).contents(null)));
+    ProofContents of(ProofScope proofScope) {
+        return Objects.requireNonNull(moment.execute(status -> new Gathering(proofScope).contents(null)));
     }
 
-    Contents of(Excerpt excerpt) {
+    ProofContents of(Excerpt excerpt) {
         return Objects.requireNonNull(moment.execute(status -> new Gathering(excerpt.scope()).contents(excerpt)));
     }
 
@@ -69,53 +69,53 @@ class GatherProof {
 
     private final class Gathering {
 
-        private Scope scope;
-        private final FoundSeals seals;
-        private final ChosenEntries chosen = new ChosenEntries();
+        private ProofScope proofScope;
+        private final SealFinder seals;
+        private final DisclosedEntries chosen = new DisclosedEntries();
         private final Map<String, Long> needed = new HashMap<>();
         private final Map<AuditStream, Instant> since = new HashMap<>();
 
-        Gathering(Scope scope) {
-            this.scope = scope;
-            this.seals = new FoundSeals(scope);
+        Gathering(ProofScope proofScope) {
+            this.proofScope = proofScope;
+            this.seals = new SealFinder(proofScope);
         }
 
-        Contents contents(@Nullable Excerpt excerpt) {
-            scope.streams().forEach(this::read);
-            SortedSet<String> used = models.used(scope, seals);
-            if (!scope.streams().containsKey(AuditStream.MODELS)) {
+        ProofContents contents(@Nullable Excerpt excerpt) {
+            proofScope.streams().forEach(this::read);
+            SortedSet<String> used = models.used(proofScope, seals);
+            if (!proofScope.streams().containsKey(AuditStream.MODELS)) {
                 Predicate<HistoryEntry> sealing = it -> seals.first(it, used);
-                scope = scope.with(AuditStream.MODELS, sealing);
+                proofScope = proofScope.with(AuditStream.MODELS, sealing);
                 read(AuditStream.MODELS, sealing);
             }
             List<HeldValue> held = new ArrayList<>();
             Predicate<Comparison> kinds =
-                    it -> !it.name().equals(FILE) && scope.kinds().test(it);
-            records.each(scope.streams().keySet(), kinds, it -> {
+                    it -> !it.name().equals(FILE) && proofScope.kinds().test(it);
+            records.each(proofScope.streams().keySet(), kinds, it -> {
                 AuditStream stream = new AuditStream(it.stream());
-                if (scope.records().test(it) && (it.seq() == 0 || chosen.has(stream, it.seq()))) {
+                if (proofScope.records().test(it) && (it.seq() == 0 || chosen.has(stream, it.seq()))) {
                     held.add(it);
                 } else if (excerpt != null
                         && it.differs() != null
-                        && scope.records().test(it)) {
+                        && proofScope.records().test(it)) {
                     held.add(withoutValues(it));
                 }
             });
-            List<Paper> all = new ArrayList<>(papers.of(scope, seals, held));
+            List<ProofDocument> all = new ArrayList<>(papers.of(proofScope, seals, held));
             all.addAll(models.of(used, seals));
             if (needed.isEmpty()) {
                 // Even an empty proof needs a checkpoint, whose key signs the list of files.
                 needed.put(AuditStream.SYSTEM.name(), 1L);
             }
-            return new Contents(scope, chosen, held, all, needed, since, excerpt);
+            return new ProofContents(proofScope, chosen, held, all, needed, since, excerpt);
         }
 
         private void read(AuditStream stream, Predicate<HistoryEntry> told) {
-            entries.each(stream, Long.MAX_VALUE, it -> choose(stream, it.entry(), isTold(stream, it.entry(), told)));
+            entries.each(stream, Long.MAX_VALUE, it -> choose(stream, it.entry(), isDisclosed(stream, it.entry(), told)));
         }
 
         /** An erasure entry is disclosed if the entry whose values it erased is disclosed. */
-        private boolean isTold(AuditStream stream, HistoryEntry entry, Predicate<HistoryEntry> told) {
+        private boolean isDisclosed(AuditStream stream, HistoryEntry entry, Predicate<HistoryEntry> told) {
             return EraseValues.erasedIn(entry).map(it -> chosen.has(stream, it)).orElseGet(() -> told.test(entry));
         }
 

@@ -9,9 +9,9 @@ import org.springframework.stereotype.Component;
 public class OfferedProof {
 
     private final RoundList rounds;
-    private final ScopeOfDecision decisions;
+    private final DecisionProofScope decisions;
 
-    OfferedProof(RoundList rounds, ScopeOfDecision decisions) {
+    OfferedProof(RoundList rounds, DecisionProofScope decisions) {
         this.rounds = rounds;
         this.decisions = decisions;
     }

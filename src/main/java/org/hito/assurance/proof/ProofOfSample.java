@@ -88,22 +88,22 @@ public class ProofOfSample {
     }
 
     /** Checks the permission now. The decisions are drawn when the proof is written, as the requesting user. */
-    public Proofs.Proof of(DecisionSample.Asked asked) {
-        sample.mayDraw(asked);
+    public Proofs.Proof of(DecisionSample.Criteria criteria) {
+        sample.mayDraw(criteria);
         Actor asking = actor.get();
         return new Proofs.Proof(
-                messages.getMessage("proof.sample.title", new Object[] {asked.seed()}, LocaleContextHolder.getLocale()),
+                messages.getMessage("proof.sample.title", new Object[] {criteria.seed()}, LocaleContextHolder.getLocale()),
                 "hito-sample",
-                (out, percent) -> write(asked, asking, out, percent));
+                (out, percent) -> write(criteria, asking, out, percent));
     }
 
-    private void write(DecisionSample.Asked asked, Actor asking, OutputStream out, IntConsumer percent)
+    private void write(DecisionSample.Criteria criteria, Actor asking, OutputStream out, IntConsumer percent)
             throws IOException {
-        DecisionSample.Drawn drawn = actor.as(asking, () -> sample.draw(asked));
+        DecisionSample.Sample drawn = actor.as(asking, () -> sample.draw(criteria));
         ProofZip zip = new ProofZip(out);
-        zip.add("README.txt", Bundled.README.bytes());
-        zip.add("style.css", Bundled.STYLE.bytes());
-        zip.add("check.html", Bundled.PAGE.bytes());
+        zip.add("README.txt", BundledProofFile.README.bytes());
+        zip.add("style.css", BundledProofFile.STYLE.bytes());
+        zip.add("check.html", BundledProofFile.PAGE.bytes());
         // this checkpoint's key signs the list of files
         for (long number : checkpoints.covering(Map.of(AuditStream.SYSTEM.name(), 1L))) {
             zip.add(
@@ -126,9 +126,9 @@ public class ProofOfSample {
             percent.accept(100 * folders.size() / (all + 1));
         }
         for (Locale language : LANGUAGES) {
-            zip.add(ReadablePages.index(language), list(asked, drawn, folders, spoiled, language));
+            zip.add(ProofHtmlWriter.index(language), list(criteria, drawn, folders, spoiled, language));
         }
-        zip.end(Bundled.PROGRAM.bytes(), checkpoints::sign);
+        zip.end(BundledProofFile.PROGRAM.bytes(), checkpoints::sign);
     }
 
     private Optional<Proofs.Proof> ofDecision(Decision decision) {
@@ -153,7 +153,7 @@ public class ProofOfSample {
                 for (ZipEntry it = files.getNextEntry(); it != null; it = files.getNextEntry()) {
                     if (it.getName().equals("README.txt")) {
                         byte[] format = files.readAllBytes();
-                        whole = Arrays.equals(format, Bundled.README.bytes());
+                        whole = Arrays.equals(format, BundledProofFile.README.bytes());
                         zip.add(folder + "/" + it.getName(), format);
                     } else {
                         zip.add(folder + "/" + it.getName(), files::transferTo);
@@ -167,8 +167,8 @@ public class ProofOfSample {
     }
 
     private byte[] list(
-            DecisionSample.Asked asked,
-            DecisionSample.Drawn drawn,
+            DecisionSample.Criteria criteria,
+            DecisionSample.Sample drawn,
             List<@Nullable String> folders,
             Set<String> spoiled,
             Locale language) {
@@ -182,15 +182,15 @@ public class ProofOfSample {
                         moments.day(it.decidedAt()),
                         it.outcome(),
                         it.id(),
-                        folder == null ? null : folder + "/" + ReadablePages.index(language),
+                        folder == null ? null : folder + "/" + ProofHtmlWriter.index(language),
                         folder != null && spoiled.contains(folder)));
             }
             Map<String, Object> values = new HashMap<>();
             values.put("language", language.getLanguage());
-            values.put("seed", asked.seed());
+            values.put("seed", criteria.seed());
             values.put("among", drawn.among());
-            values.put("from", moments.day(asked.from()));
-            values.put("to", moments.day(asked.to()));
+            values.put("from", moments.day(criteria.from()));
+            values.put("to", moments.day(criteria.to()));
             values.put("lines", lines);
             return templates
                     .process("assurance/proof/sample", new Context(language, values))

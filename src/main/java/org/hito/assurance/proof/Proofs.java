@@ -46,17 +46,17 @@ public class Proofs {
         }
     }
 
-    private final ScopeOfDecision decisions;
-    private final ScopeOfInitiative initiatives;
-    private final ScopeOfEverything everything;
+    private final DecisionProofScope decisions;
+    private final InitiativeProofScope initiatives;
+    private final CommunityProofScope everything;
     private final GatherProof gather;
     private final WriteProof write;
     private final CurrentActor actor;
 
     Proofs(
-            ScopeOfDecision decisions,
-            ScopeOfInitiative initiatives,
-            ScopeOfEverything everything,
+            DecisionProofScope decisions,
+            InitiativeProofScope initiatives,
+            CommunityProofScope everything,
             GatherProof gather,
             WriteProof write,
             CurrentActor actor) {
@@ -81,7 +81,7 @@ public class Proofs {
         Actor asking = actor.get();
         return new Proof(
                 everything.name(),
-                ScopeOfEverything.FILE,
+                CommunityProofScope.FILE,
                 (out, percent) -> write.to(out, gather.of(actor.as(asking, everything::all)), percent));
     }
 
@@ -89,12 +89,12 @@ public class Proofs {
         return new Proof(excerpt.name(), excerpt.file(), (out, percent) -> write.to(out, gather.of(excerpt), percent));
     }
 
-    private Proof of(Scope scope) {
-        return new Proof(scope.name(), scope.file(), (out, percent) -> write.to(out, gather.of(scope), percent));
+    private Proof of(ProofScope proofScope) {
+        return new Proof(proofScope.name(), proofScope.file(), (out, percent) -> write.to(out, gather.of(proofScope), percent));
     }
 
     /** The SHA-256 (hex) of the verifier program in every proof. */
     public String program() {
-        return Bundled.PROGRAM.sha256();
+        return BundledProofFile.PROGRAM.sha256();
     }
 }

@@ -30,16 +30,16 @@ class WriteProof {
 
     private final Checkpoints checkpoints;
     private final HashedEntries entries;
-    private final ReadablePages pages;
-    private final DecisionsOfProof decisions;
+    private final ProofHtmlWriter pages;
+    private final ProofDecisionPages decisions;
     private final TransactionTemplate transaction;
     private final JsonMapper json;
 
     WriteProof(
             Checkpoints checkpoints,
             HashedEntries entries,
-            ReadablePages pages,
-            DecisionsOfProof decisions,
+            ProofHtmlWriter pages,
+            ProofDecisionPages decisions,
             TransactionTemplate transaction,
             JsonMapper json) {
         this.checkpoints = checkpoints;
@@ -51,58 +51,58 @@ class WriteProof {
     }
 
     /** @param percent receives the progress */
-    void to(OutputStream out, Contents contents, IntConsumer percent) throws IOException {
-        List<Long> covering = checkpoints.covering(contents.needed());
+    void to(OutputStream out, ProofContents proofContents, IntConsumer percent) throws IOException {
+        List<Long> covering = checkpoints.covering(proofContents.needed());
         ProofZip zip = new ProofZip(out);
-        zip.add("style.css", Bundled.STYLE.bytes());
-        zip.add("check.html", Bundled.PAGE.bytes());
-        AddedCheckpoints signed = new AddedCheckpoints(zip, contents.scope());
+        zip.add("style.css", BundledProofFile.STYLE.bytes());
+        zip.add("check.html", BundledProofFile.PAGE.bytes());
+        ProofCheckpointWriter signed = new ProofCheckpointWriter(zip, proofContents.scope());
         String newest = "";
         for (long number : covering) {
             newest = signed.add(checkpoints.numbered(number));
         }
-        others(contents, signed);
-        decisions.write(contents, LANGUAGES, zip);
-        for (AuditStream stream : contents.scope().streams().keySet()) {
-            long last = Math.max(signed.last(stream), contents.needed().getOrDefault(stream.name(), 0L));
+        others(proofContents, signed);
+        decisions.write(proofContents, LANGUAGES, zip);
+        for (AuditStream stream : proofContents.scope().streams().keySet()) {
+            long last = Math.max(signed.last(stream), proofContents.needed().getOrDefault(stream.name(), 0L));
             if (last > 0) {
                 String name = stream.name().replace(':', '-');
-                zip.add("entries/" + name + ".jsonl", lines -> entries(stream, last, contents, lines));
+                zip.add("entries/" + name + ".jsonl", lines -> entries(stream, last, proofContents, lines));
                 for (Locale language : LANGUAGES) {
                     zip.add(
-                            ReadablePages.history(stream, language),
-                            page -> pages.history(stream, contents, language, page));
+                            ProofHtmlWriter.history(stream, language),
+                            page -> pages.history(stream, proofContents, language, page));
                 }
             }
         }
-        if (contents.excerpt() != null) {
-            for (var file : contents.excerpt().report().entrySet()) {
+        if (proofContents.excerpt() != null) {
+            for (var file : proofContents.excerpt().report().entrySet()) {
                 zip.add(file.getKey(), file.getValue());
             }
         }
         int written = 0;
-        for (Paper paper : contents.papers()) {
-            ProofZip.Content content = paper.content();
+        for (ProofDocument proofDocument : proofContents.papers()) {
+            ProofZip.Content content = proofDocument.content();
             if (content != null) {
-                zip.add(paper.path(), content);
+                zip.add(proofDocument.path(), content);
             }
-            percent.accept(100 * ++written / (contents.papers().size() + 1));
+            percent.accept(100 * ++written / (proofContents.papers().size() + 1));
         }
-        zip.add("records.jsonl", lines -> records(contents, lines));
-        List<Difference> spoiled = SpoiledRecords.of(contents, zip);
-        zip.add("README.txt", pages.format(spoiled, LANGUAGES));
+        zip.add("records.jsonl", lines -> records(proofContents, lines));
+        List<Difference> spoiled = ProofDifferenceFinder.of(proofContents, zip);
+        zip.add("README.txt", pages.readme(spoiled, LANGUAGES));
         for (Locale language : LANGUAGES) {
-            zip.add(ReadablePages.index(language), pages.index(contents, spoiled, newest, language));
+            zip.add(ProofHtmlWriter.index(language), pages.index(proofContents, spoiled, newest, language));
         }
-        zip.end(Bundled.PROGRAM.bytes(), checkpoints::sign);
+        zip.end(BundledProofFile.PROGRAM.bytes(), checkpoints::sign);
     }
 
     /** Adds further checkpoints: the latest ones of other instances, and those printed in the proof's minutes. */
-    private void others(Contents contents, AddedCheckpoints signed) throws IOException {
+    private void others(ProofContents proofContents, ProofCheckpointWriter signed) throws IOException {
         for (SeenCheckpoint it : checkpoints.ofOthers()) {
             signed.add(it);
         }
-        for (ToldMinutes it : contents.scope().minutes()) {
+        for (ProofMinutes it : proofContents.scope().minutes()) {
             String[] printed = String.valueOf(it.checkpoint()).split(" · ");
             if (printed.length == 3) {
                 Optional<SeenCheckpoint> found = checkpoints.find(Long.parseLong(printed[0]), printed[2]);
@@ -113,13 +113,13 @@ class WriteProof {
         }
     }
 
-    private void entries(AuditStream stream, long last, Contents contents, OutputStream lines) {
+    private void entries(AuditStream stream, long last, ProofContents proofContents, OutputStream lines) {
         transaction.executeWithoutResult(status -> entries.each(
                 stream,
                 last,
                 it -> write(
                         lines,
-                        line(it, contents.entries().has(stream, it.entry().seq())))));
+                        line(it, proofContents.entries().has(stream, it.entry().seq())))));
     }
 
     private static String line(Hashed entry, boolean whole) {
@@ -128,33 +128,33 @@ class WriteProof {
                 : "{\"leaf\":" + entry.leaf() + "}";
     }
 
-    private void records(Contents contents, OutputStream lines) {
+    private void records(ProofContents proofContents, OutputStream lines) {
         // the value exactly as the entry spells it, so that both can be compared character by character
-        contents.records()
+        proofContents.records()
                 .forEach(it -> write(
                         lines, json.writeValueAsString(line(it)).replaceFirst("}$", ",\"value\":") + it.value() + "}"));
-        contents.papers().stream()
+        proofContents.papers().stream()
                 .filter(it -> !it.of().isEmpty())
                 .forEach(it -> write(lines, json.writeValueAsString(line(it))));
     }
 
     private Map<String, @Nullable Object> line(HeldValue value) {
-        return line(value.kind(), value.ids(), new Place(new AuditStream(value.stream()), value.seq(), value.at()));
+        return line(value.kind(), value.ids(), new AuditValueLocation(new AuditStream(value.stream()), value.seq(), value.at()));
     }
 
-    private static Map<String, @Nullable Object> line(Paper paper) {
-        Map<String, @Nullable Object> line = line(paper.kind(), paper.of(), paper.sealed());
-        line.put("file", paper.path());
+    private static Map<String, @Nullable Object> line(ProofDocument proofDocument) {
+        Map<String, @Nullable Object> line = line(proofDocument.kind(), proofDocument.of(), proofDocument.sealed());
+        line.put("file", proofDocument.path());
         return line;
     }
 
-    private static Map<String, @Nullable Object> line(String kind, Map<String, String> of, @Nullable Place place) {
+    private static Map<String, @Nullable Object> line(String kind, Map<String, String> of, @Nullable AuditValueLocation auditValueLocation) {
         Map<String, @Nullable Object> line = new LinkedHashMap<>();
         line.put("record", kind);
         line.put("of", of);
-        line.put("stream", place == null ? "" : place.stream().name());
-        line.put("entry", place == null ? 0 : place.entry());
-        line.put("at", place == null ? "" : place.at());
+        line.put("stream", auditValueLocation == null ? "" : auditValueLocation.stream().name());
+        line.put("entry", auditValueLocation == null ? 0 : auditValueLocation.entry());
+        line.put("at", auditValueLocation == null ? "" : auditValueLocation.at());
         return line;
     }
 

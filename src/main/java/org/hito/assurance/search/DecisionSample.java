@@ -25,10 +25,10 @@ public class DecisionSample {
      * @param size the maximum number of decisions to draw
      * @param to the last day, inclusive
      */
-    public record Asked(String seed, int size, LocalDate from, LocalDate to) {}
+    public record Criteria(String seed, int size, LocalDate from, LocalDate to) {}
 
     /** @param among the total number of decisions in the period */
-    public record Drawn(List<Decision> decisions, int among) {}
+    public record Sample(List<Decision> decisions, int among) {}
 
     private final TrailDesk desk;
     private final DecisionRegister register;
@@ -39,30 +39,30 @@ public class DecisionSample {
     }
 
     /** Throws unless the user is an auditor and the size is valid. */
-    public void mayDraw(Asked asked) {
+    public void mayDraw(Criteria criteria) {
         desk.mustAudit();
-        if (asked.size < 1 || asked.size > MOST) {
+        if (criteria.size < 1 || criteria.size > MOST) {
             throw new BadInput("problem.bad-limit", MOST);
         }
     }
 
-    public Drawn draw(Asked asked) {
-        mayDraw(asked);
-        List<UUID> all = register.decided(asked.from, asked.to);
+    public Sample draw(Criteria criteria) {
+        mayDraw(criteria);
+        List<UUID> all = register.decided(criteria.from, criteria.to);
         List<UUID> first = all.stream()
-                .map(it -> Map.entry(place(asked.seed, it), it))
+                .map(it -> Map.entry(sortKey(criteria.seed, it), it))
                 .sorted(Map.Entry.comparingByKey())
-                .limit(asked.size)
+                .limit(criteria.size)
                 .map(Map.Entry::getValue)
                 .toList();
-        return new Drawn(
+        return new Sample(
                 register.all(first).stream()
                         .sorted(Comparator.comparingInt(it -> first.indexOf(it.id())))
                         .toList(),
                 all.size());
     }
 
-    private static String place(String seed, UUID decision) {
+    private static String sortKey(String seed, UUID decision) {
         return Sha256.hex(seed + ":" + decision);
     }
 }

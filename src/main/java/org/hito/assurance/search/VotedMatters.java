@@ -46,7 +46,7 @@ class VotedMatters {
     }
 
     /** Returns the id together with the ids of its matters and rounds, or empty if there are too many. */
-    Optional<Set<UUID>> few(UUID thing) {
+    Optional<Set<UUID>> idsIfFew(UUID thing) {
         return Optional.of(jdbc.sql(all(thing) + " LIMIT " + (WordFinder.FEW_IDS + 1))
                         .query(UUID.class)
                         .set())
@@ -62,7 +62,7 @@ class VotedMatters {
      * The ids of the newest rounds whose matter has this word in its title. A rejected request on a round is logged with its
      * URL.
      */
-    Set<UUID> called(String word, Locale language) {
+    Set<UUID> roundsTitled(String word, Locale language) {
         return jdbc.sql(CALLED)
                 .param(
                         "titles",

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.camunda.bpm.engine.RepositoryService;
-import org.hito.assurance.analysis.Change.Kind;
+import org.hito.assurance.analysis.VersionChange.Kind;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.testing.Answer;
@@ -60,13 +60,13 @@ class PastVersionsTest {
                 "forms/project/tested.form",
                 first.replace("\"key\": \"payee\"", "\"key\": \"receiver\"").replace("\"Concepto\"", "\"Motivo\""));
 
-        PastVersions.Shown shown = versions.show("tested:3", null);
-        assertThat(shown.thing().versions())
+        PastVersions.VersionComparison versionComparison = versions.show("tested:3", null);
+        assertThat(versionComparison.thing().versions())
                 .extracting(it -> it.version())
                 .as("the second changed nothing")
                 .containsExactly(1, 3);
-        assertThat(shown.changes())
-                .extracting(Change::kind, Change::element)
+        assertThat(versionComparison.changes())
+                .extracting(VersionChange::kind, VersionChange::element)
                 .containsExactlyInAnyOrder(
                         tuple(Kind.RENAMED, "concept"),
                         tuple(Kind.ADDED, "receiver"),
@@ -89,7 +89,7 @@ class PastVersionsTest {
                         .replace("\"REJECT\"", "\"DENY\""));
 
         assertThat(versions.show("tested-choice:2", null).changes())
-                .extracting(Change::kind, Change::element, Change::before, Change::after)
+                .extracting(VersionChange::kind, VersionChange::element, VersionChange::before, VersionChange::after)
                 .containsExactly(tuple(Kind.CHANGED, "vote", "Rechazar, Abstenerse", "Negar, No opinar"));
         UUID anybody = scene.person("anybody", null);
         assertThat(page(anybody, "/versions?of=tested-choice:2"))
@@ -100,7 +100,7 @@ class PastVersionsTest {
     @Test
     void a_question_says_after_which_answer_it_is_asked_and_when_it_is_needed() {
         assertThat(versions.show("vote-on-milestone:1", null).questions())
-                .extracting(it -> it.field().path(), AskedQuestion::only)
+                .extracting(it -> it.field().path(), FormQuestion::only)
                 .containsExactly(
                         tuple("vote", List.of()),
                         tuple("grounds", List.of()),
@@ -123,7 +123,7 @@ class PastVersionsTest {
                         .replace("candidateGroups=\"owner\"", "candidateGroups=\"director\""));
 
         assertThat(versions.show("tested-model:2", null).changes())
-                .extracting(Change::kind, Change::before, Change::after)
+                .extracting(VersionChange::kind, VersionChange::before, VersionChange::after)
                 .containsExactly(
                         tuple(Kind.RENAMED, "Cumplir el compromiso", "Cumplir lo acordado"),
                         tuple(Kind.GIVEN, "responsable", "dirección"));
@@ -141,7 +141,7 @@ class PastVersionsTest {
         deploy("bpmn/creation/tested-table.dmn", first.replaceFirst("&gt;= 3", "&gt;= 5"));
 
         assertThat(versions.show("tested-table:2", null).changes())
-                .extracting(Change::kind, Change::element, Change::before, Change::after)
+                .extracting(VersionChange::kind, VersionChange::element, VersionChange::before, VersionChange::after)
                 .containsExactly(tuple(
                         Kind.CHANGED,
                         "Rule_CommitmentMet",

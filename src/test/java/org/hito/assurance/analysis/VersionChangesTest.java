@@ -3,7 +3,7 @@ package org.hito.assurance.analysis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.hito.assurance.analysis.Change.Kind;
+import org.hito.assurance.analysis.VersionChange.Kind;
 import org.hito.workflow.engine.Models.Part;
 import org.junit.jupiter.api.Test;
 
@@ -14,32 +14,32 @@ class VersionChangesTest {
 
     @Test
     void aStepBetweenTwoOthersIsNewAndMovesNeither() {
-        List<Change> changes = between(
+        List<VersionChange> changes = between(
                 List.of(START, part("ask", "start"), part("answer", "ask")),
                 List.of(START, part("ask", "start"), part("check", "ask"), part("answer", "check")));
 
-        assertThat(changes).extracting(Change::kind, Change::element).containsExactly(row(Kind.ADDED, "check"));
+        assertThat(changes).extracting(VersionChange::kind, VersionChange::element).containsExactly(row(Kind.ADDED, "check"));
     }
 
     @Test
     void whatWasLeftOutIsGoneAndTheRestClosesTheGap() {
-        List<Change> changes = between(
+        List<VersionChange> changes = between(
                 List.of(START, part("ask", "start"), part("check", "ask"), part("answer", "check")),
                 List.of(START, part("ask", "start"), part("answer", "ask")));
 
-        assertThat(changes).extracting(Change::kind, Change::element).containsExactly(row(Kind.REMOVED, "check"));
+        assertThat(changes).extracting(VersionChange::kind, VersionChange::element).containsExactly(row(Kind.REMOVED, "check"));
     }
 
     @Test
     void twoStepsThatChangedPlacesSayAfterWhatTheyCome() {
-        List<Change> changes = between(
+        List<VersionChange> changes = between(
                 List.of(START, part("ask", "start"), part("answer", "ask")),
                 List.of(START, part("ask", "answer"), part("answer", "start")));
 
         assertThat(changes)
                 .containsExactlyInAnyOrder(
-                        new Change(Kind.MOVED, "ask", "ask", "start", "answer"),
-                        new Change(Kind.MOVED, "answer", "answer", "ask", "start"));
+                        new VersionChange(Kind.MOVED, "ask", "ask", "start", "answer"),
+                        new VersionChange(Kind.MOVED, "answer", "answer", "ask", "start"));
     }
 
     @Test
@@ -50,7 +50,7 @@ class VersionChangesTest {
                 .isEmpty();
     }
 
-    private static List<Change> between(List<Part> before, List<Part> after) {
+    private static List<VersionChange> between(List<Part> before, List<Part> after) {
         return ModelChanges.between(before, after, (id, drawn) -> drawn);
     }
 

@@ -80,7 +80,7 @@ class SampleFileIT {
     void its_page_offers_it_to_auditors() {
         URI page = URI.create("/audit/sample/proof?seed=ma%C3%ADz%20%26%20caf%C3%A9&from=2020-01-01&to=2199-01-01");
         assertThat(Answer.of(mvc, 200, get(page).with(as.visitor("auditor")).locale(Locale.forLanguageTag("es"))))
-                .contains("Preparar la prueba", "Muestra «maíz &amp; café»", Bundled.PROGRAM.sha256());
+                .contains("Preparar la prueba", "Muestra «maíz &amp; café»", BundledProofFile.PROGRAM.sha256());
         Answer.of(mvc, 403, get(page).with(as.visitor("director")));
         Answer.of(mvc, 400, get("/audit/sample/proof").with(as.visitor("auditor")));
     }

@@ -59,7 +59,7 @@ class WholeProofIT {
     GatherProof gather;
 
     @Autowired
-    ScopeOfEverything everything;
+    CommunityProofScope everything;
 
     @Autowired
     PlatformTransactionManager transactions;
@@ -249,15 +249,15 @@ class WholeProofIT {
                       repeat('0123456789abcdef', 131072), '', now() FROM generate_series(1, ?) n
                     """,
                     dossiers);
-            Contents gathered = gather.of(everything());
+            ProofContents gathered = gather.of(everything());
             assertThat(gathered.scope().dossiers()).hasSizeGreaterThan(dossiers);
-            long held = Held.by(gathered);
+            long held = RetainedSize.by(gathered);
             assertThat(held).as("what the demonstration alone holds").isGreaterThan(100_000);
             return held;
         }));
     }
 
-    private Scope everything() {
+    private ProofScope everything() {
         UUID auditor = people.findByUsername("auditor").orElseThrow().id();
         return actor.as(Actor.person(auditor), everything::all);
     }

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.hito.assurance.analysis.Change;
+import org.hito.assurance.analysis.VersionChange;
 import org.hito.assurance.analysis.PastVersions;
-import org.hito.assurance.analysis.PastVersions.Shown;
+import org.hito.assurance.analysis.PastVersions.VersionComparison;
 import org.hito.workflow.engine.DeployedSources.Source;
 import org.hito.workflow.engine.DeployedVersions.Kind;
 import org.hito.workflow.engine.DeployedVersions.Version;
@@ -26,9 +26,9 @@ import org.springframework.web.bind.annotation.RequestParam;
 @Controller
 class PastVersionPages {
 
-    private static final Map<Change.Kind, String> MARKERS = Map.of(
-            Change.Kind.ADDED, "is-added",
-            Change.Kind.REMOVED, "is-removed");
+    private static final Map<VersionChange.Kind, String> MARKERS = Map.of(
+            VersionChange.Kind.ADDED, "is-added",
+            VersionChange.Kind.REMOVED, "is-removed");
 
     private final PastVersions versions;
     private final MessageSource messages;
@@ -55,16 +55,16 @@ class PastVersionPages {
             page.addAttribute("kind", kind);
             return "assurance/versions";
         }
-        Shown shown = versions.show(of.strip(), with);
-        Version other = shown.other();
-        if (other != null && other.version() > shown.version().version()) {
+        VersionComparison versionComparison = versions.show(of.strip(), with);
+        Version other = versionComparison.other();
+        if (other != null && other.version() > versionComparison.version().version()) {
             // always compare from the older version to the newer one, so that later additions show as added
-            shown = versions.show(
-                    shown.thing().key() + ":" + other.version(), shown.version().version());
+            versionComparison = versions.show(
+                    versionComparison.thing().key() + ":" + other.version(), versionComparison.version().version());
         }
-        page.addAttribute("shown", shown);
-        page.addAttribute("notes", notes(shown.changes(), false, locale));
-        page.addAttribute("removed", notes(shown.changes(), true, locale));
+        page.addAttribute("shown", versionComparison);
+        page.addAttribute("notes", notes(versionComparison.changes(), false, locale));
+        page.addAttribute("removed", notes(versionComparison.changes(), true, locale));
         return "assurance/version";
     }
 
@@ -81,16 +81,16 @@ class PastVersionPages {
     }
 
     /** One note per element, with all its changes. Removed elements are annotated on the older diagram. */
-    private List<DiagramNote> notes(List<Change> changes, boolean removed, Locale locale) {
+    private List<DiagramNote> notes(List<VersionChange> changes, boolean removed, Locale locale) {
         return changes.stream()
-                .filter(it -> (it.kind() == Change.Kind.REMOVED) == removed)
-                .collect(Collectors.groupingBy(Change::element, LinkedHashMap::new, Collectors.toList()))
+                .filter(it -> (it.kind() == VersionChange.Kind.REMOVED) == removed)
+                .collect(Collectors.groupingBy(VersionChange::element, LinkedHashMap::new, Collectors.toList()))
                 .entrySet()
                 .stream()
                 .map(it -> new DiagramNote(
                         it.getKey(),
                         it.getValue().stream()
-                                .map(change -> messages.getMessage("Change." + change.kind() + ".sign", null, locale))
+                                .map(versionChange -> messages.getMessage("Change." + versionChange.kind() + ".sign", null, locale))
                                 .collect(Collectors.joining(" ")),
                         MARKERS.getOrDefault(it.getValue().get(0).kind(), "is-changed"),
                         "#change-" + it.getKey()))

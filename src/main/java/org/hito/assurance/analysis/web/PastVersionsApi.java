@@ -4,9 +4,9 @@ import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.OffsetDateTime;
 import java.util.List;
-import org.hito.assurance.analysis.Change;
+import org.hito.assurance.analysis.VersionChange;
 import org.hito.assurance.analysis.PastVersions;
-import org.hito.assurance.analysis.PastVersions.Shown;
+import org.hito.assurance.analysis.PastVersions.VersionComparison;
 import org.hito.platform.CommunityCalendar;
 import org.hito.workflow.engine.DeployedVersions;
 import org.hito.workflow.engine.DeployedVersions.Version;
@@ -38,7 +38,7 @@ class PastVersionsApi {
             List<SinceJson> versions) {}
 
     @Schema(name = "VersionChange")
-    record ChangeJson(Change.Kind kind, String element, String name, @Nullable String before, @Nullable String after) {}
+    record ChangeJson(VersionChange.Kind kind, String element, String name, @Nullable String before, @Nullable String after) {}
 
     @Schema(name = "VersionSince")
     record SinceJson(int version, OffsetDateTime since) {}
@@ -57,18 +57,18 @@ class PastVersionsApi {
             description =
                     "Name it as an audit entry does: `key:version`. It is compared with the previous version, unless you name another.")
     VersionJson version(@RequestParam String of, @RequestParam(required = false) @Nullable Integer with) {
-        Shown shown = versions.show(of, with);
-        Version other = shown.other();
+        VersionComparison versionComparison = versions.show(of, with);
+        Version other = versionComparison.other();
         return new VersionJson(
-                shown.thing().kind(),
-                shown.thing().key(),
-                shown.thing().name(),
-                shown.version().version(),
+                versionComparison.thing().kind(),
+                versionComparison.thing().key(),
+                versionComparison.thing().name(),
+                versionComparison.version().version(),
                 other == null ? null : other.version(),
-                shown.changes().stream()
+                versionComparison.changes().stream()
                         .map(it -> new ChangeJson(it.kind(), it.element(), it.name(), it.before(), it.after()))
                         .toList(),
-                shown.thing().versions().stream()
+                versionComparison.thing().versions().stream()
                         .map(it -> new SinceJson(it.version(), calendar.at(it.since())))
                         .toList());
     }

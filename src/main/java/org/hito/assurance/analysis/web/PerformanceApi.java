@@ -4,7 +4,7 @@ import io.swagger.v3.oas.annotations.Operation;
 import java.util.UUID;
 import org.hito.assurance.analysis.PerformanceReport;
 import org.hito.assurance.analysis.ProcessPerformance;
-import org.hito.assurance.analysis.TimesOfSteps.Asked;
+import org.hito.assurance.analysis.StepDurations.Query;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
@@ -30,6 +30,6 @@ class PerformanceApi {
             @RequestParam(required = false) @Nullable UUID initiative,
             @RequestParam(required = false) @Nullable Integer release,
             @RequestParam(required = false) @Nullable Integer compare) {
-        return performance.report(new Asked(initiative, model), release, compare);
+        return performance.report(new Query(initiative, model), release, compare);
     }
 }

@@ -18,8 +18,8 @@ import org.hito.assurance.analysis.PerformanceReport.ReleaseMetrics;
 import org.hito.assurance.analysis.PerformanceReport.StepMetrics;
 import org.hito.assurance.analysis.PerformanceScope;
 import org.hito.assurance.analysis.ProcessPerformance;
-import org.hito.assurance.analysis.TimesOfSteps;
-import org.hito.assurance.analysis.TimesOfSteps.Asked;
+import org.hito.assurance.analysis.StepDurations;
+import org.hito.assurance.analysis.StepDurations.Query;
 import org.hito.initiative.Initiatives;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
@@ -45,17 +45,17 @@ class PerformancePages {
 
     private final ProcessPerformance performance;
     private final PerformanceScope scopes;
-    private final TimesOfSteps times;
+    private final StepDurations times;
     private final Initiatives initiatives;
-    private final TookWords took;
+    private final DurationFormatter took;
     private final MessageSource messages;
 
     PerformancePages(
             ProcessPerformance performance,
             PerformanceScope scopes,
-            TimesOfSteps times,
+            StepDurations times,
             Initiatives initiatives,
-            TookWords took,
+            DurationFormatter took,
             MessageSource messages) {
         this.performance = performance;
         this.scopes = scopes;
@@ -72,7 +72,7 @@ class PerformancePages {
             @RequestParam(required = false) @Nullable Integer release,
             @RequestParam(required = false) @Nullable Integer compare,
             Model page) {
-        PerformanceReport report = performance.report(new Asked(initiative, model), release, compare);
+        PerformanceReport report = performance.report(new Query(initiative, model), release, compare);
         List<ReleaseMetrics> shown = Stream.concat(Stream.of(report.metrics()), Stream.ofNullable(report.comparison()))
                 .toList();
         page.addAttribute("report", report);
@@ -134,7 +134,7 @@ class PerformancePages {
     }
 
     private String text(StepMetrics step) {
-        return Stream.of(took.onPicture(step.median(), 0), percent(step.onTimePercent()))
+        return Stream.of(took.diagramLabel(step.median(), 0), percent(step.onTimePercent()))
                 .filter(it -> !it.isEmpty())
                 .collect(Collectors.joining(" · "));
     }

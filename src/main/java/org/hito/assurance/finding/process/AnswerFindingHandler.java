@@ -2,9 +2,9 @@ package org.hito.assurance.finding.process;
 
 import java.util.Map;
 import org.hito.assurance.finding.Finding;
-import org.hito.assurance.finding.Finding.Act;
+import org.hito.assurance.finding.Finding.Action;
 import org.hito.assurance.finding.Findings;
-import org.hito.assurance.finding.SayToFinding;
+import org.hito.assurance.finding.RespondToFinding;
 import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.TaskFacts;
@@ -17,10 +17,10 @@ import tools.jackson.databind.node.ObjectNode;
 class AnswerFindingHandler implements FormHandler<AnswerFindingForm> {
 
     private final Findings findings;
-    private final SayToFinding say;
+    private final RespondToFinding say;
     private final JsonMapper json;
 
-    AnswerFindingHandler(Findings findings, SayToFinding say, JsonMapper json) {
+    AnswerFindingHandler(Findings findings, RespondToFinding say, JsonMapper json) {
         this.findings = findings;
         this.say = say;
         this.json = json;
@@ -43,7 +43,7 @@ class AnswerFindingHandler implements FormHandler<AnswerFindingForm> {
 
     @Override
     public Map<String, Object> submitted(TaskFacts task, AnswerFindingForm form) {
-        say.execute(findings.ofTask(task.businessKey()), Act.ANSWERED, form.answer());
+        say.execute(findings.ofTask(task.businessKey()), Action.ANSWERED, form.answer());
         return Map.of();
     }
 }

@@ -43,7 +43,7 @@ class FindingTasks implements TaskScopes {
     }
 
     @Override
-    public List<String> instead(String process, String businessKey, String element) {
+    public List<String> audienceOverride(String process, String businessKey, String element) {
         return element.equals(JUDGE) ? review.judges(findings.ofTask(businessKey)) : List.of();
     }
 

@@ -2,9 +2,9 @@ package org.hito.assurance.finding.process;
 
 import java.util.Map;
 import org.hito.assurance.finding.Finding;
-import org.hito.assurance.finding.Finding.Act;
+import org.hito.assurance.finding.Finding.Action;
 import org.hito.assurance.finding.Findings;
-import org.hito.assurance.finding.SayToFinding;
+import org.hito.assurance.finding.RespondToFinding;
 import org.hito.assurance.finding.process.JudgeAnswerForm.Decision;
 import org.hito.command.Irreversible;
 import org.hito.workflow.task.FormHandler;
@@ -19,10 +19,10 @@ import tools.jackson.databind.json.JsonMapper;
 class JudgeAnswerHandler implements FormHandler<JudgeAnswerForm> {
 
     private final Findings findings;
-    private final SayToFinding say;
+    private final RespondToFinding say;
     private final JsonMapper json;
 
-    JudgeAnswerHandler(Findings findings, SayToFinding say, JsonMapper json) {
+    JudgeAnswerHandler(Findings findings, RespondToFinding say, JsonMapper json) {
         this.findings = findings;
         this.say = say;
         this.json = json;
@@ -44,7 +44,7 @@ class JudgeAnswerHandler implements FormHandler<JudgeAnswerForm> {
     @Override
     public Map<String, Object> submitted(TaskFacts task, JudgeAnswerForm form) {
         boolean closed = form.decision() == Decision.CLOSE;
-        say.execute(findings.ofTask(task.businessKey()), closed ? Act.CLOSED : Act.RETURNED, form.grounds());
+        say.execute(findings.ofTask(task.businessKey()), closed ? Action.CLOSED : Action.RETURNED, form.grounds());
         return Map.of("settled", closed);
     }
 }

@@ -36,12 +36,12 @@ class FindingAside implements TaskAside {
         lines.add(new Line(finding.title(), null, "/findings/" + finding.id()));
         // the owner may not have access to every stream; the finding's page shows as much of the entry as they may read
         if (finding.entry() != null && people.current().has(Role.AUDITOR)) {
-            lines.add(new Line(say("finding.entry"), null, finding.entryPath()));
+            lines.add(new Line(message("finding.entry"), null, finding.entryPath()));
         }
-        return List.of(new Section(say("finding.number", finding.number()), true, lines));
+        return List.of(new Section(message("finding.number", finding.number()), true, lines));
     }
 
-    private String say(String key, Object... args) {
+    private String message(String key, Object... args) {
         return texts.getMessage(key, args, LocaleContextHolder.getLocale());
     }
 }

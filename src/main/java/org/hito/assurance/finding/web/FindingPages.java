@@ -8,7 +8,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.assurance.finding.Finding;
 import org.hito.assurance.finding.Findings;
-import org.hito.assurance.finding.HandOnFinding;
+import org.hito.assurance.finding.ReassignFinding;
 import org.hito.assurance.finding.TakeReview;
 import org.hito.command.Commands;
 import org.hito.identity.People;
@@ -30,14 +30,14 @@ class FindingPages {
     private static final String PAGE = "/findings/";
 
     private final Findings findings;
-    private final HandOnFinding handOn;
+    private final ReassignFinding handOn;
     private final People people;
     private final MyTasks tasks;
     private final Commands commands;
     private final Lists lists;
 
     FindingPages(
-            Findings findings, HandOnFinding handOn, People people, MyTasks tasks, Commands commands, Lists lists) {
+            Findings findings, ReassignFinding handOn, People people, MyTasks tasks, Commands commands, Lists lists) {
         this.handOn = handOn;
         this.findings = findings;
         this.people = people;
@@ -100,7 +100,7 @@ class FindingPages {
         boolean audits = people.current().has(Role.AUDITOR);
         model.addAttribute("audits", audits);
         boolean today = PastMoment.read() == null;
-        model.addAttribute("others", commands.permits(HandOnFinding.class, it) ? handOn.others(it) : List.of());
+        model.addAttribute("others", commands.permits(ReassignFinding.class, it) ? handOn.others(it) : List.of());
         model.addAttribute("until", handOn.due(it));
         model.addAttribute("reviews", commands.permits(TakeReview.class, it));
         model.addAttribute(

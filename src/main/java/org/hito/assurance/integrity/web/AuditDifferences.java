@@ -39,10 +39,10 @@ public class AuditDifferences {
      * @param said the audit log's description of it, for auditors, or null; set even if the entry was tampered with
      * @param path the page that shows both values, for auditors, or null
      */
-    public record Thing(String kind, String history, boolean spoiled, @Nullable String said, @Nullable String path) {}
+    public record DifferingRecord(String kind, String history, boolean spoiled, @Nullable String said, @Nullable String path) {}
 
     /** @param more the number of further records */
-    public record Things(List<Thing> first, int more) {}
+    public record DifferingRecords(List<DifferingRecord> first, int more) {}
 
     private static final int MOST = 10;
 
@@ -73,28 +73,28 @@ public class AuditDifferences {
      *
      * @param lines both values, for auditors; others learn only that differences exist
      */
-    public record Shown(boolean any, List<Line> lines) {}
+    public record PageDifferences(boolean any, List<Line> lines) {}
 
     /** For auditors, the page's records are compared when it is opened. Others get the result of the last comparison. */
-    public Shown on(String page) {
-        if (isRefused() && !audits()) {
-            return new Shown(false, List.of());
+    public PageDifferences on(String page) {
+        if (isRefused() && !isAuditor()) {
+            return new PageDifferences(false, List.of());
         }
         Set<Difference> found = new LinkedHashSet<>();
-        boolean audits = audits();
+        boolean audits = isAuditor();
         if (audits) {
             found.addAll(check.on(page));
             found.addAll(summaries.on(page));
         }
         found.addAll(known.on(page));
-        return new Shown(!found.isEmpty(), audits && !found.isEmpty() ? words.lines(List.copyOf(found)) : List.of());
+        return new PageDifferences(!found.isEmpty(), audits && !found.isEmpty() ? words.lines(List.copyOf(found)) : List.of());
     }
 
     /**
      * A selection from the last comparison, taking one record of each kind before a second. A record with several differing
      * values counts once.
      */
-    public Things things() {
+    public DifferingRecords things() {
         Map<List<Object>, Difference> things = new LinkedHashMap<>();
         known.all().forEach(it -> things.putIfAbsent(List.of(it.kind(), it.stream(), it.seq(), text(it.path())), it));
         Map<String, Integer> ofKind = new HashMap<>();
@@ -104,7 +104,7 @@ public class AuditDifferences {
                 .sorted(Comparator.comparing(it -> turns.getOrDefault(it, 0)))
                 .limit(MOST)
                 .toList();
-        boolean audits = audits();
+        boolean audits = isAuditor();
         Map<Place, Told> said = audits ? words.said(first) : Map.of();
         Set<Place> spoiled = words.spoiled(first.stream()
                 .filter(it -> it.seq() > 0)
@@ -112,9 +112,9 @@ public class AuditDifferences {
                 .toList());
         Map<String, String> histories = trailNames.said(
                 first.stream().map(Difference::stream).distinct().toList());
-        return new Things(
+        return new DifferingRecords(
                 first.stream()
-                        .map(it -> new Thing(
+                        .map(it -> new DifferingRecord(
                                 it.kind(),
                                 histories.getOrDefault(it.stream(), it.stream()),
                                 spoiled.contains(DifferenceWords.place(it)),
@@ -126,7 +126,7 @@ public class AuditDifferences {
 
     /** Both values of an alarm as they were found. Only auditors may read them. */
     public List<Line> values(RecordAlarm alarm) {
-        return audits() ? words.lines(alarm.differences()) : List.of();
+        return isAuditor() ? words.lines(alarm.differences()) : List.of();
     }
 
     /** Whether access to the page was denied. The user must then learn neither that the record exists nor that it was changed. */
@@ -140,7 +140,7 @@ public class AuditDifferences {
                         || answer.getStatus() == HttpServletResponse.SC_FORBIDDEN);
     }
 
-    private boolean audits() {
+    private boolean isAuditor() {
         return people.current().has(Role.AUDITOR);
     }
 

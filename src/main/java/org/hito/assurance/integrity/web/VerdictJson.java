@@ -26,7 +26,7 @@ record VerdictJson(
         long entries,
         boolean whole,
         List<TrailVerifier.Problem> problems,
-        List<Mended> mended,
+        List<ResolvedProblem> mended,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<Difference> differences,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable OffsetDateTime stepsProvenSince) {
 
@@ -35,7 +35,7 @@ record VerdictJson(
      * @param mended when it passed again
      */
     @Schema(name = "Mended")
-    record Mended(long seq, Flaw flaw, OffsetDateTime found, @Nullable OffsetDateTime mended) {}
+    record ResolvedProblem(long seq, Flaw flaw, OffsetDateTime found, @Nullable OffsetDateTime mended) {}
 
     static VerdictJson of(Integrity integrity, CommunityCalendar calendar) {
         TrailVerifier.Verdict chain = integrity.chain();
@@ -46,7 +46,7 @@ record VerdictJson(
                 integrity.whole(),
                 chain.problems(),
                 chain.mended().stream()
-                        .map(it -> new Mended(
+                        .map(it -> new ResolvedProblem(
                                 it.seq(),
                                 it.flaw(),
                                 calendar.at(it.at()),

@@ -2,8 +2,8 @@ package org.hito.assurance.proof.web;
 
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import org.hito.assurance.proof.ProofShelf;
-import org.hito.assurance.proof.ProofShelf.Kept;
+import org.hito.assurance.proof.PreparedProofs;
+import org.hito.assurance.proof.PreparedProofs.PreparedProof;
 import org.hito.assurance.proof.Proofs;
 import org.hito.assurance.proof.Proofs.Proof;
 import org.hito.assurance.proof.SendProof;
@@ -33,11 +33,11 @@ class OfferProof {
     }
 
     private final Proofs proofs;
-    private final ProofShelf shelf;
+    private final PreparedProofs shelf;
     private final SendProof send;
     private final People people;
 
-    OfferProof(Proofs proofs, ProofShelf shelf, SendProof send, People people) {
+    OfferProof(Proofs proofs, PreparedProofs shelf, SendProof send, People people) {
         this.proofs = proofs;
         this.shelf = shelf;
         this.send = send;
@@ -59,8 +59,8 @@ class OfferProof {
     }
 
     /** The permission is checked again before this call, because the user may have been recused since the proof was prepared. */
-    void take(Paths paths, Proof proof, HttpServletResponse response) throws IOException {
-        Kept kept = shelf.find(people.current().id(), paths.about).orElse(null);
-        send.to(response, paths.about, proof, kept == null ? null : kept.file());
+    void download(Paths paths, Proof proof, HttpServletResponse response) throws IOException {
+        PreparedProof preparedProof = shelf.find(people.current().id(), paths.about).orElse(null);
+        send.to(response, paths.about, proof, preparedProof == null ? null : preparedProof.file());
     }
 }

@@ -8,19 +8,19 @@ final class PathsOfSample {
 
     private PathsOfSample() {}
 
-    static OfferProof.Paths of(DecisionSample.Asked asked) {
+    static OfferProof.Paths of(DecisionSample.Criteria criteria) {
         return new OfferProof.Paths(
-                path("/audit/sample", asked), path("/audit/sample/proof", asked), path("/audit/sample.zip", asked));
+                path("/audit/sample", criteria), path("/audit/sample/proof", criteria), path("/audit/sample.zip", criteria));
     }
 
-    private static String path(String path, DecisionSample.Asked asked) {
+    private static String path(String path, DecisionSample.Criteria criteria) {
         return UriComponentsBuilder.fromPath(path)
                 .queryParam("seed", "{seed}")
-                .queryParam("size", asked.size())
-                .queryParam("from", asked.from())
-                .queryParam("to", asked.to())
+                .queryParam("size", criteria.size())
+                .queryParam("from", criteria.from())
+                .queryParam("to", criteria.to())
                 .encode()
-                .buildAndExpand(asked.seed())
+                .buildAndExpand(criteria.seed())
                 .toUriString();
     }
 }

@@ -49,7 +49,7 @@ class ProofPages {
     @GetMapping("/rounds/{id}/proof.zip")
     @ExpensiveExport
     void takeOfDecision(@PathVariable String id, HttpServletResponse response) throws IOException {
-        offer.take(Paths.below("/rounds/" + id), decision(id), response);
+        offer.download(Paths.below("/rounds/" + id), decision(id), response);
     }
 
     @TodayOnly
@@ -71,7 +71,7 @@ class ProofPages {
     @GetMapping("/initiatives/{id}/proof.zip")
     @ExpensiveExport
     void takeOfInitiative(@PathVariable String id, HttpServletResponse response) throws IOException {
-        offer.take(Paths.below("/initiatives/" + id), initiative(id), response);
+        offer.download(Paths.below("/initiatives/" + id), initiative(id), response);
     }
 
     @GetMapping("/audit/proof")
@@ -89,7 +89,7 @@ class ProofPages {
     @GetMapping("/audit/proof.zip")
     @ExpensiveExport
     void takeOfEverything(HttpServletResponse response) throws IOException {
-        offer.take(EVERYTHING, proofs.ofEverything(), response);
+        offer.download(EVERYTHING, proofs.ofEverything(), response);
     }
 
     private Proof decision(String id) {

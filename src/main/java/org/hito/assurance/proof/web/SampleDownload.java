@@ -4,7 +4,7 @@ import io.swagger.v3.oas.annotations.Operation;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.time.LocalDate;
-import org.hito.assurance.search.AskedSample;
+import org.hito.assurance.search.SampleQuery;
 import org.hito.assurance.proof.ProofOfSample;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.web.ExpensiveExport;
@@ -42,7 +42,7 @@ class SampleDownload {
             @RequestParam(required = false) @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate to,
             HttpServletResponse response)
             throws IOException {
-        var asked = new AskedSample(seed, size, from, to).asked(calendar);
-        offer.take(PathsOfSample.of(asked), sample.of(asked), response);
+        var criteria = new SampleQuery(seed, size, from, to).asked(calendar);
+        offer.download(PathsOfSample.of(criteria), sample.of(criteria), response);
     }
 }

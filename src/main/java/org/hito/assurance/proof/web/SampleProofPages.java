@@ -1,6 +1,6 @@
 package org.hito.assurance.proof.web;
 
-import org.hito.assurance.search.AskedSample;
+import org.hito.assurance.search.SampleQuery;
 import org.hito.assurance.search.DecisionSample;
 import org.hito.assurance.proof.ProofOfSample;
 import org.hito.command.NotACommand;
@@ -27,16 +27,16 @@ class SampleProofPages {
     }
 
     @GetMapping("/audit/sample/proof")
-    String ofSample(@RequestParam String seed, AskedSample named, Model model) {
-        DecisionSample.Asked asked = named.asked(calendar);
-        return offer.page(PathsOfSample.of(asked), sample.of(asked), model);
+    String ofSample(@RequestParam String seed, SampleQuery named, Model model) {
+        DecisionSample.Criteria criteria = named.asked(calendar);
+        return offer.page(PathsOfSample.of(criteria), sample.of(criteria), model);
     }
 
     @PostMapping("/audit/sample/proof")
     @ExpensiveExport
     @NotACommand(value = NotACommand.Reason.READ_ONLY, api = "GET /api/audit/sample.zip")
-    String makeOfSample(@RequestParam String seed, AskedSample named) {
-        DecisionSample.Asked asked = named.asked(calendar);
-        return offer.make(PathsOfSample.of(asked), sample.of(asked));
+    String makeOfSample(@RequestParam String seed, SampleQuery named) {
+        DecisionSample.Criteria criteria = named.asked(calendar);
+        return offer.make(PathsOfSample.of(criteria), sample.of(criteria));
     }
 }

@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.UUID;
-import org.hito.assurance.search.EventLog;
+import org.hito.assurance.search.OcelExport;
 import org.hito.audit.ReadingTrail;
 import org.hito.platform.Ids;
 import org.hito.platform.web.ExpensiveExport;
@@ -23,10 +23,10 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class EventLogApi {
 
-    private final EventLog log;
+    private final OcelExport log;
     private final ReadingTrail reading;
 
-    EventLogApi(EventLog log, ReadingTrail reading) {
+    EventLogApi(OcelExport log, ReadingTrail reading) {
         this.log = log;
         this.reading = reading;
     }
@@ -47,12 +47,12 @@ class EventLogApi {
             HttpServletResponse response)
             throws IOException {
         UUID of = initiative == null || initiative.isBlank() ? null : Ids.ofInitiative(initiative);
-        EventLog.Asked asked = new EventLog.Asked(of, from, to);
-        log.mayRead(asked);
+        OcelExport.Query query = new OcelExport.Query(of, from, to);
+        log.mayRead(query);
         reading.exported("/api/audit/events.ocel.json" + (of == null ? "" : "?initiative=" + of), "ocel");
         response.setContentType("application/json");
         response.setCharacterEncoding(StandardCharsets.UTF_8);
         response.setHeader("Content-Disposition", "attachment; filename=\"events.ocel.json\"");
-        log.write(asked, response.getWriter());
+        log.write(query, response.getWriter());
     }
 }

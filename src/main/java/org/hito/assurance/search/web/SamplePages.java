@@ -6,7 +6,7 @@ import java.time.LocalDate;
 import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.UUID;
-import org.hito.assurance.search.AskedSample;
+import org.hito.assurance.search.SampleQuery;
 import org.hito.assurance.search.DecisionSample;
 import org.hito.council.rule.Outcome;
 import org.hito.platform.CommunityCalendar;
@@ -37,12 +37,12 @@ class SamplePages {
     }
 
     @GetMapping("/audit/sample")
-    String sample(AskedSample named, Model model) {
-        DecisionSample.Asked asked = named.asked(calendar);
-        sample.mayDraw(asked);
-        model.addAttribute("asked", asked);
+    String sample(SampleQuery named, Model model) {
+        DecisionSample.Criteria criteria = named.asked(calendar);
+        sample.mayDraw(criteria);
+        model.addAttribute("asked", criteria);
         model.addAttribute("most", DecisionSample.MOST);
-        model.addAttribute("drawn", asked.seed().isEmpty() ? null : sample.draw(asked));
+        model.addAttribute("drawn", criteria.seed().isEmpty() ? null : sample.draw(criteria));
         return "assurance/audit-sample";
     }
 
@@ -56,12 +56,12 @@ class SamplePages {
             @RequestParam(required = false) @Nullable Integer size,
             @RequestParam(required = false) @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate from,
             @RequestParam(required = false) @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate to) {
-        DecisionSample.Asked asked = new AskedSample(seed, size, from, to).asked(calendar);
-        DecisionSample.Drawn drawn = sample.draw(asked);
+        DecisionSample.Criteria criteria = new SampleQuery(seed, size, from, to).asked(calendar);
+        DecisionSample.Sample drawn = sample.draw(criteria);
         return new SampleJson(
-                asked.seed(),
-                asked.from(),
-                asked.to(),
+                criteria.seed(),
+                criteria.from(),
+                criteria.to(),
                 drawn.among(),
                 drawn.decisions().stream()
                         .map(it -> new SampledJson(it.id(), it.title(), it.outcome(), calendar.at(it.decidedAt())))

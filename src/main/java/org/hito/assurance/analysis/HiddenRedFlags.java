@@ -1,0 +1,39 @@
+package org.hito.assurance.analysis;
+
+import java.time.Duration;
+import java.util.List;
+import org.hito.audit.Difference;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
+import org.hito.audit.record.SearchCheck;
+import org.hito.history.ListsBesideTrail;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Detects red flags that are missing from the stored list, from which the database owner could delete them. */
+@Component
+class HiddenRedFlags implements RecordDeclaration, ListsBesideTrail {
+
+    /** The time limit for an immediate rescan. The daily scan covers the rest. */
+    private static final Duration WHILE_WAITING = Duration.ofSeconds(5);
+
+    private final RedFlagScanner look;
+
+    HiddenRedFlags(RedFlagScanner look) {
+        this.look = look;
+    }
+
+    @Override
+    public List<RecordType<?>> recordTypes() {
+        return List.of(RecordType.withoutTable("red-flags").checkedBy(this::others));
+    }
+
+    public List<Difference> others(@Nullable String page) {
+        return page == null ? look.hidden().stream().map(SearchCheck::hidden).toList() : List.of();
+    }
+
+    @Override
+    public void rebuild() {
+        look.scanAll(WHILE_WAITING);
+    }
+}

@@ -1,0 +1,41 @@
+package org.hito.assurance.analysis;
+
+import java.time.Duration;
+import java.time.LocalDate;
+import org.hito.platform.CommunityCalendar;
+import org.jspecify.annotations.Nullable;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
+
+/**
+ * Scans new audit entries for red flags every hour, so that auditors do not have to wait. Rescans all entries after each
+ * start and once a day.
+ */
+@Component
+class RedFlagScheduler {
+
+    private static final Duration HOUR = Duration.ofHours(1);
+
+    private final RedFlagScanner look;
+    private final CommunityCalendar calendar;
+    private @Nullable LocalDate all;
+
+    RedFlagScheduler(RedFlagScanner look, CommunityCalendar calendar) {
+        this.look = look;
+        this.calendar = calendar;
+    }
+
+    @Scheduled(initialDelayString = "1m", fixedDelayString = "1h")
+    void analyseNewEntries() {
+        look.scanNew(HOUR);
+    }
+
+    @Scheduled(initialDelayString = "#{@wholeLooks.first(0)}", fixedDelayString = "1h")
+    void onceADay() {
+        LocalDate today = calendar.today();
+        if (!today.equals(all)) {
+            look.scanAll();
+            all = today;
+        }
+    }
+}

@@ -1,0 +1,160 @@
+package org.hito.assurance.analysis;
+
+import io.swagger.v3.oas.annotations.media.Schema;
+import java.sql.Timestamp;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.hito.audit.History;
+import org.hito.audit.History.Place;
+import org.hito.history.InitiativeHistory;
+import org.hito.history.InitiativeHistory.Told;
+import org.hito.history.TrailDesk;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.Cursor;
+import org.hito.platform.PageOf;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/**
+ * Lists the red flags of all audit streams: entries that an auditor should examine first. A red flag proves nothing by
+ * itself.
+ */
+@Component
+public class RedFlags {
+
+    /**
+     * Reads in list order, so that only one page of entries is evaluated again. Hiding the limit from the planner makes it
+     * use the index instead of sorting all rows.
+     */
+    private static final String ENTRIES =
+            """
+            SELECT e.stream, e.seq, e.at, other.seq AS other, other.day,
+              to_jsonb(other) ->> 'firm' AS firm, (to_jsonb(other) ->> 'registered')::boolean AS registered
+            FROM (SELECT * FROM portfolio_clue c WHERE c.clue = :clue AND c.at >= :from AND c.at < :until%s
+              ORDER BY c.at DESC, c.stream, c.seq DESC LIMIT (SELECT 2147483647)) c
+            JOIN audit_entry e ON e.stream = c.stream AND e.seq = c.seq
+            JOIN audit_value v ON v.stream = c.stream AND v.seq = c.seq
+            CROSS JOIN LATERAL (SELECT audit_readable(v.data) AS d) told
+            """;
+
+    /** @param to the last day, inclusive */
+    public record Filter(RedFlag clue, LocalDate from, LocalDate to) {}
+
+    /**
+     * @param before a related earlier entry, or null
+     * @param day the date that the entry is compared with, or null
+     * @param firm the firm that is on both sides, or null for other kinds of red flag
+     */
+    public record FlaggedEntry(Told entry, @Nullable Told before, @Nullable String day, @Nullable Firm firm) {}
+
+    /**
+     * @param name the name in the directory, or as it was entered
+     * @param registered whether both names refer to one organisation in the directory; otherwise they are only spelled the
+     *     same
+     */
+    @Schema(name = "ClueFirm")
+    public record Firm(String name, boolean registered) {}
+
+    private record Row(Place place, Instant at, @Nullable Place before, @Nullable String day, @Nullable Firm firm) {}
+
+    private final TrailDesk desk;
+    private final RedFlagScanner look;
+    private final JdbcClient jdbc;
+    private final History history;
+    private final InitiativeHistory sentences;
+    private final CommunityCalendar calendar;
+
+    RedFlags(
+            TrailDesk desk,
+            RedFlagScanner look,
+            JdbcClient jdbc,
+            History history,
+            InitiativeHistory sentences,
+            CommunityCalendar calendar) {
+        this.desk = desk;
+        this.look = look;
+        this.jdbc = jdbc;
+        this.history = history;
+        this.sentences = sentences;
+        this.calendar = calendar;
+    }
+
+    /**
+     * Scans the entries written since the last scan. These are few, unless some streams were never scanned.
+     *
+     * @return whether the scan finished in time
+     */
+    public boolean scanNew(Duration atMost) {
+        desk.mustAudit();
+        return look.scanNew(atMost);
+    }
+
+    /** The red flags found so far, newest first. */
+    public PageOf<FlaggedEntry> page(Filter filter, @Nullable String after, int limit) {
+        desk.mustAudit();
+        Cursor cursor = Cursor.parse(after, 3);
+        String behind = cursor == null
+                ? ""
+                : " AND c.at <= :at AND (c.at < :at OR c.stream > :stream OR c.stream = :stream AND c.seq < :seq)";
+        var sql = jdbc.sql(ENTRIES.formatted(behind)
+                        + filter.clue.condition
+                        + " ORDER BY c.at DESC, c.stream, c.seq DESC LIMIT :limit")
+                .param("clue", filter.clue.name())
+                .param("back", RedFlag.DAYS_BACK)
+                .param("zone", calendar.zone().getId())
+                .param("from", Timestamp.from(calendar.startOf(filter.from)))
+                .param("until", Timestamp.from(calendar.startOf(filter.to.plusDays(1))))
+                .param("limit", limit + 1);
+        sql = cursor == null
+                ? sql
+                : sql.param("at", Timestamp.from(cursor.instant(0)))
+                        .param("stream", cursor.part(1))
+                        .param("seq", cursor.number(2));
+        List<Row> rows = sql.query((row, n) -> {
+                    String stream = row.getString("stream");
+                    long other = row.getLong("other");
+                    Place before = row.wasNull() ? null : new Place(stream, other);
+                    String firm = row.getString("firm");
+                    return new Row(
+                            new Place(stream, row.getLong("seq")),
+                            row.getTimestamp("at").toInstant(),
+                            before,
+                            row.getString("day"),
+                            firm == null ? null : new Firm(firm, row.getBoolean("registered")));
+                })
+                .list();
+        return PageOf.cut(
+                        rows,
+                        limit,
+                        it -> Cursor.of(it.at(), it.place().stream(), it.place().seq()))
+                .with(this::found);
+    }
+
+    private List<FlaggedEntry> found(List<Row> rows) {
+        List<Place> places = rows.stream()
+                .flatMap(it -> Stream.of(it.place(), it.before()))
+                .filter(Objects::nonNull)
+                .distinct()
+                .toList();
+        Map<Place, Told> told = new HashMap<>();
+        sentences
+                .told(new ArrayList<>(history.at(places).values()))
+                .forEach(
+                        it -> told.put(new Place(it.entry().stream(), it.entry().seq()), it));
+        return rows.stream()
+                .map(it -> new FlaggedEntry(
+                        Objects.requireNonNull(told.get(it.place())),
+                        it.before() == null ? null : told.get(it.before()),
+                        it.day(),
+                        it.firm()))
+                .toList();
+    }
+}

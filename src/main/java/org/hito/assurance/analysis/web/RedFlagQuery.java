@@ -1,0 +1,27 @@
+package org.hito.assurance.analysis.web;
+
+import java.time.LocalDate;
+import org.hito.assurance.analysis.RedFlag;
+import org.hito.assurance.analysis.RedFlags;
+import org.jspecify.annotations.Nullable;
+import org.springframework.format.annotation.DateTimeFormat;
+
+/** The query parameters of the red flag list. The default period is the year up to today. */
+record RedFlagQuery(
+        @Nullable RedFlag clue,
+        @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate from,
+        @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate to) {
+
+    RedFlags.Filter on(LocalDate today) {
+        LocalDate last = to == null ? today : to;
+        return new RedFlags.Filter(
+                clue == null ? RedFlag.SAME_PERSON : clue,
+                from == null ? last.minusYears(1).plusDays(1) : from,
+                last);
+    }
+
+    /** The same filter as a query string. */
+    static String query(RedFlags.Filter filter) {
+        return "clue=" + filter.clue() + "&from=" + filter.from() + "&to=" + filter.to();
+    }
+}

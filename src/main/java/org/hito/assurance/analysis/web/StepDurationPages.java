@@ -1,0 +1,150 @@
+package org.hito.assurance.analysis.web;
+
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.UUID;
+import org.hito.assurance.analysis.StepDurations;
+import org.hito.assurance.analysis.StepDurations.Query;
+import org.hito.assurance.analysis.StepDurations.Line;
+import org.hito.assurance.analysis.StepDurations.Report;
+import org.hito.audit.record.KnownDifferences;
+import org.hito.initiative.InitiativeFrames;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.Ids;
+import org.hito.platform.web.ExpensiveExport;
+import org.hito.workflow.engine.StepTimes.Taken;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestParam;
+
+/** The pages that show step durations on the diagram and in a table, for all initiatives or for one. */
+@Controller
+class StepDurationPages {
+
+    private static final String ALL = "/audit/times";
+    private static final String OF_ONE = "/initiatives/{id}/diagram/times";
+
+    private static final List<String> COLUMNS = List.of(
+            "analysis.times.step",
+            "analysis.times.cases",
+            "analysis.times.median.days",
+            "analysis.times.longest.days",
+            "analysis.times.waiting",
+            "analysis.times.since",
+            "integrity.warning.column");
+
+    private final StepDurations times;
+    private final InitiativeFrames frames;
+    private final DurationFormatter took;
+    private final AuditedCsvDownload sheets;
+    private final CommunityCalendar calendar;
+    private final KnownDifferences differences;
+
+    StepDurationPages(
+            StepDurations times,
+            InitiativeFrames frames,
+            DurationFormatter took,
+            AuditedCsvDownload sheets,
+            CommunityCalendar calendar,
+            KnownDifferences differences) {
+        this.differences = differences;
+        this.times = times;
+        this.frames = frames;
+        this.took = took;
+        this.sheets = sheets;
+        this.calendar = calendar;
+    }
+
+    @GetMapping({ALL, OF_ONE})
+    String times(
+            @PathVariable(required = false) @Nullable String id,
+            @RequestParam(required = false) @Nullable String model,
+            Model page) {
+        Query query = query(id, model);
+        Report report = times.show(query);
+        String base = base(query);
+        page.addAttribute("initiative", query.initiative() == null ? null : frames.of(query.initiative()));
+        page.addAttribute("base", base);
+        page.addAttribute("models", times.models());
+        page.addAttribute("shown", report);
+        page.addAttribute(
+                "notes",
+                report.lines().stream()
+                        .map(it -> note(it, report, base + "/cases?model=" + report.model() + "&element="))
+                        .toList());
+        return "assurance/times";
+    }
+
+    /** The individual executions behind the statistics, longest first. */
+    @GetMapping({ALL + "/cases", OF_ONE + "/cases"})
+    String cases(
+            @PathVariable(required = false) @Nullable String id,
+            @RequestParam(required = false) @Nullable String model,
+            @RequestParam(required = false) @Nullable String element,
+            Model page) {
+        Query query = query(id, model);
+        page.addAttribute("cases", times.longest(query, element));
+        page.addAttribute("most", StepDurations.LONGEST);
+        page.addAttribute("initiative", query.initiative() == null ? null : frames.of(query.initiative()));
+        page.addAttribute("back", base(query) + "?model=" + query.process());
+        page.addAttribute("name", times.models().get(query.process()));
+        return "assurance/times-cases";
+    }
+
+    @GetMapping({ALL + ".csv", OF_ONE + ".csv"})
+    @ExpensiveExport
+    void csv(
+            @PathVariable(required = false) @Nullable String id,
+            @RequestParam(required = false) @Nullable String model,
+            HttpServletResponse response)
+            throws IOException {
+        Query query = query(id, model);
+        Report report = times.show(query);
+        String warning = differences.on(base(query)).isEmpty() ? null : differences.warning();
+        sheets.send(
+                base(query) + "?model=" + report.model(),
+                "times-" + report.model(),
+                COLUMNS,
+                report.lines().stream().map(it -> cells(it, warning)),
+                response);
+    }
+
+    private List<@Nullable Object> cells(Line line, @Nullable String warning) {
+        Taken taken = line.taken();
+        return Arrays.<@Nullable Object>asList(
+                line.name(),
+                taken.left(),
+                days(taken.median()),
+                days(taken.longest()),
+                taken.waiting(),
+                taken.since() == null ? null : calendar.dayOf(taken.since()),
+                warning);
+    }
+
+    /** Days with one decimal, as a number that a spreadsheet can calculate with. */
+    private static @Nullable Double days(@Nullable Duration took) {
+        return took == null ? null : Math.round(took.toMinutes() / 144.0) / 10.0;
+    }
+
+    private DiagramNote note(Line line, Report report, String cases) {
+        Taken taken = line.taken();
+        String marker = taken.waiting() > 0 ? "is-awaited" : line.equals(report.longest()) ? "is-longest" : "is-passed";
+        return new DiagramNote(
+                taken.element(), took.diagramLabel(taken.median(), taken.waiting()), marker, cases + taken.element());
+    }
+
+    private static Query query(@Nullable String id, @Nullable String model) {
+        return new Query(id == null ? null : Ids.ofInitiative(id), model);
+    }
+
+    private static String base(Query query) {
+        UUID initiative = query.initiative();
+        return initiative == null ? ALL : OF_ONE.replace("{id}", initiative.toString());
+    }
+}

@@ -1,0 +1,36 @@
+package org.hito.assurance.finding;
+
+import java.time.Clock;
+import org.hito.assurance.finding.Finding.Action;
+import org.hito.assurance.finding.Finding.Step;
+import org.hito.platform.CurrentActor;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/**
+ * Adds a step to a finding: its owner answers it, or its author closes or returns it. The process model decides whose turn
+ * it is.
+ */
+@Component
+public class RespondToFinding {
+
+    private final FindingTable table;
+    private final FindingAuditWriter auditLog;
+    private final CurrentActor currentActor;
+    private final Clock clock;
+
+    RespondToFinding(FindingTable table, FindingAuditWriter auditLog, CurrentActor currentActor, Clock clock) {
+        this.table = table;
+        this.auditLog = auditLog;
+        this.currentActor = currentActor;
+        this.clock = clock;
+    }
+
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void execute(Finding finding, Action action, String words) {
+        Step step = new Step(action, words.strip(), currentActor.person(), clock.instant());
+        table.add(finding, step);
+        auditLog.stepAdded(finding, step);
+    }
+}

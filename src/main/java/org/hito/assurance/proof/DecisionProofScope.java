@@ -1,0 +1,135 @@
+package org.hito.assurance.proof;
+
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.hito.audit.AuditStream;
+import org.hito.audit.HistoryEntry;
+import org.hito.council.item.Item;
+import org.hito.council.minutes.Minutes;
+import org.hito.council.minutes.MinutesList;
+import org.hito.council.round.Round;
+import org.hito.council.round.RoundAccess;
+import org.hito.council.round.RoundList;
+import org.hito.creation.dossier.FrozenDossier;
+import org.hito.creation.dossier.FrozenDossiers;
+import org.hito.history.InitiativeHistory;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.InitiativeAccess.Sight;
+import org.hito.initiative.Initiatives;
+import org.hito.platform.NotAllowed;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
+
+/** Builds the proof scope of a decision with all its rounds, for users who can see them and have no conflict of interest. */
+@Component
+class DecisionProofScope {
+
+    private static final Set<Sight> HISTORY = EnumSet.of(Sight.AUDIT, Sight.TEAM, Sight.BODY);
+
+    private final RoundAccess access;
+    private final RoundList rounds;
+    private final Initiatives initiatives;
+    private final InitiativeAccess initiativeAccess;
+    private final InitiativeHistory history;
+    private final FrozenDossiers dossiers;
+    private final MinutesList minutes;
+    private final FilesOfItem files;
+    private final ScoreEntryFinder scores;
+
+    DecisionProofScope(
+            RoundAccess access,
+            RoundList rounds,
+            Initiatives initiatives,
+            InitiativeAccess initiativeAccess,
+            InitiativeHistory history,
+            FrozenDossiers dossiers,
+            MinutesList minutes,
+            FilesOfItem files,
+            ScoreEntryFinder scores) {
+        this.files = files;
+        this.scores = scores;
+        this.access = access;
+        this.rounds = rounds;
+        this.initiatives = initiatives;
+        this.initiativeAccess = initiativeAccess;
+        this.history = history;
+        this.dossiers = dossiers;
+        this.minutes = minutes;
+    }
+
+    @Transactional(readOnly = true)
+    ProofScope of(UUID id) {
+        Item item = access.visible(id).item();
+        permission(item).require();
+        List<Round> asked = rounds.ofItem(item.id());
+        Set<String> ids = asked.stream().map(it -> it.id().toString()).collect(Collectors.toSet());
+        List<Minutes> told = minutes.ofRounds(asked.stream().map(Round::id).toList());
+        Set<String> toldIds = told.stream().map(it -> it.id().toString()).collect(Collectors.toSet());
+        Set<String> its = files.of(item, asked);
+        Optional<FrozenDossier> submitted = dossiers.ofItem(item.id());
+
+        SortedMap<AuditStream, Predicate<HistoryEntry>> streams =
+                new TreeMap<>(Comparator.comparing(AuditStream::name));
+        Predicate<HistoryEntry> about =
+                it -> has(it, "round", ids) || has(it, "item", Set.of(item.id().toString()));
+        UUID initiative = item.initiative();
+        if (initiative == null) {
+            streams.put(AuditStream.body(item.body()), about);
+        } else {
+            // this entry reveals nothing beyond the project sheet, which the user may read
+            long score = scores.of(item).map(HistoryEntry::seq).orElse(0L);
+            streams.put(
+                    AuditStream.initiative(initiative),
+                    about.and(history.whole(initiative)).or(it -> it.seq() == score));
+        }
+        told.forEach(it ->
+                streams.merge(AuditStream.body(it.body()), entry -> has(entry, "minutes", toldIds), Predicate::or));
+        return new ProofScope(
+                item.title(),
+                "hito-" + id,
+                streams,
+                it -> it.ids().contains("round") || it.ids().contains("minutes"),
+                it -> ids.contains(it.ids().getOrDefault("round", ""))
+                        || toldIds.contains(it.ids().getOrDefault("minutes", "")),
+                its::contains,
+                asked,
+                round -> true,
+                List.of(),
+                submitted.map(FrozenDossier::submission).stream().toList(),
+                told.stream().map(ProofMinutes::of).toList());
+    }
+
+    /**
+     * For a user who can see the rounds. One who is only the secretary of their session may not see the history that
+     * contains them.
+     */
+    Permission permission(Item item) {
+        UUID initiative = item.initiative();
+        return Permission.granted()
+                .unless(
+                        !access.papersOpen(item.id()) || initiative != null && access.areClosed(initiative),
+                        () -> new NotAllowed("problem.recused"))
+                .unless(
+                        initiative == null
+                                ? access.seesOnlyAsSubmitter(item)
+                                : !HISTORY.contains(initiativeAccess.sight(initiatives.get(initiative))),
+                        () -> new NotAllowed("problem.history-not-visible"))
+                .unless(
+                        rounds.last(item.id()).filter(Round::open).isPresent(),
+                        () -> new StateMoved("problem.proof-too-early"));
+    }
+
+    private static boolean has(HistoryEntry entry, String key, Set<String> ids) {
+        return entry.data() != null && ids.contains(String.valueOf(entry.data().get(key)));
+    }
+}

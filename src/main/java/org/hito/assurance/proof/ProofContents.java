@@ -1,0 +1,25 @@
+package org.hito.assurance.proof;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.hito.audit.AuditStream;
+import org.hito.audit.HeldValue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Everything that goes into a proof, read from one snapshot.
+ *
+ * @param records the stored values, each with its matching audit entry
+ * @param since the time of each stream's first entry; nothing earlier is recorded
+ * @param needed for each stream, the number of the last entry that a checkpoint must cover
+ * @param excerpt null unless the proof is for a report
+ */
+record ProofContents(
+        ProofScope scope,
+        DisclosedEntries entries,
+        List<HeldValue> records,
+        List<ProofDocument> papers,
+        Map<String, Long> needed,
+        Map<AuditStream, Instant> since,
+        @Nullable Excerpt excerpt) {}

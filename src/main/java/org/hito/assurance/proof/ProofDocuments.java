@@ -1,0 +1,268 @@
+package org.hito.assurance.proof;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.audit.AuditStream;
+import org.hito.audit.HeldValue;
+import org.hito.council.minutes.CanonicalText;
+import org.hito.council.minutes.Minutes;
+import org.hito.council.minutes.MinutesList;
+import org.hito.council.minutes.MinutesPaper;
+import org.hito.council.minutes.MinutesText;
+import org.hito.creation.dossier.DossierPaper;
+import org.hito.creation.dossier.FrozenDossiers;
+import org.hito.creation.dossier.Submission;
+import org.hito.document.DocumentView;
+import org.hito.document.Documents;
+import org.hito.initiative.Initiatives;
+import org.hito.initiative.document.ReadDocument;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+
+/** Collects a proof's dossiers, minutes and evidence files: the exact sealed bytes, and a readable copy. */
+@Component
+class ProofDocuments {
+
+    private static final String MINUTES = "minutes";
+    static final String SEALED = "sealed";
+    private static final Pattern DOSSIER = Pattern.compile("/initiatives/[^/]+/dossier\\?.*");
+
+    private final Documents documents;
+    private final ReadDocument read;
+    private final DossierPaper dossierPaper;
+    private final MinutesPaper minutesPaper;
+    private final CanonicalText canonical;
+    private final Initiatives initiatives;
+    private final FrozenDossiers dossiers;
+    private final MinutesList minutesList;
+    private final ProofSubmittedDocuments given;
+    private final MessageSource messages;
+
+    ProofDocuments(
+            Documents documents,
+            ReadDocument read,
+            DossierPaper dossierPaper,
+            MinutesPaper minutesPaper,
+            CanonicalText canonical,
+            Initiatives initiatives,
+            FrozenDossiers dossiers,
+            MinutesList minutesList,
+            ProofSubmittedDocuments given,
+            MessageSource messages) {
+        this.documents = documents;
+        this.read = read;
+        this.dossierPaper = dossierPaper;
+        this.minutesPaper = minutesPaper;
+        this.canonical = canonical;
+        this.initiatives = initiatives;
+        this.dossiers = dossiers;
+        this.minutesList = minutesList;
+        this.given = given;
+        this.messages = messages;
+    }
+
+    /** @param records the stored values; those of minutes show where their text is sealed */
+    List<ProofDocument> of(ProofScope proofScope, SealFinder seals, List<HeldValue> records) {
+        List<ProofDocument> papers = new ArrayList<>();
+        proofScope.dossiers()
+                .forEach(it ->
+                        papers.addAll(dossier(it, seals.dossiers.get(it.item().toString()))));
+        proofScope.minutes().forEach(it -> papers.addAll(minutes(it, records)));
+        proofScope.minutes().stream().filter(ProofMinutes::hasAnnex).forEach(it -> papers.add(annex(it)));
+        List<ProofDocument> files = files(seals);
+        papers.addAll(given.of(seals.given, files));
+        papers.addAll(missingDossiers(proofScope, seals));
+        papers.addAll(files);
+        return papers;
+    }
+
+    /** Dossiers that were submitted to a council but are no longer stored. */
+    private List<ProofDocument> missingDossiers(ProofScope proofScope, SealFinder seals) {
+        Set<String> there =
+                proofScope.dossiers().stream().map(it -> it.item().toString()).collect(Collectors.toSet());
+        return seals.given.values().stream()
+                .flatMap(List::stream)
+                .filter(it ->
+                        it.address() != null && DOSSIER.matcher(it.address()).matches() && !there.contains(it.item()))
+                .map(it -> new ProofDocument(
+                        "dossiers/" + it.item() + ".json",
+                        SEALED,
+                        it::name,
+                        ProofDocumentOwner.of(it.place().stream()),
+                        Map.of("item", it.item()),
+                        it.place(),
+                        null))
+                .toList();
+    }
+
+    private List<ProofDocument> dossier(Submission dossier, @Nullable AuditValueLocation sealed) {
+        String path = "dossiers/" + dossier.initiative() + "/" + dossier.phase() + "-" + dossier.round();
+        Supplier<String> name = () -> message(
+                "creation.dossier.paper",
+                initiatives.get(dossier.initiative()).name(),
+                message("Phase." + dossier.phase()),
+                dossier.round());
+        ProofDocumentOwner proofDocumentOwner = ProofDocumentOwner.of(AuditStream.initiative(dossier.initiative()));
+        Map<String, String> of = Map.of("item", dossier.item().toString());
+        return List.of(
+                printed(path, proofDocumentOwner, name, "es", () -> print(dossier)),
+                printed(path, proofDocumentOwner, name, "en", () -> print(dossier)),
+                new ProofDocument(
+                        path + ".json",
+                        SEALED,
+                        name,
+                        proofDocumentOwner,
+                        of,
+                        sealed,
+                        () -> bytes(dossiers.get(dossier.id()).content())));
+    }
+
+    private byte[] print(Submission dossier) {
+        return dossierPaper.print(initiatives.get(dossier.initiative()), dossiers.get(dossier.id()));
+    }
+
+    private List<ProofDocument> minutes(ProofMinutes minutes, List<HeldValue> records) {
+        String path = "minutes/" + minutes.id();
+        ProofDocumentOwner proofDocumentOwner = ProofDocumentOwner.of(AuditStream.body(minutes.body()));
+        return Stream.of("es", "en")
+                .flatMap(language -> {
+                    Supplier<String> name = () -> {
+                        MinutesText text = load(minutes).in(language);
+                        return text.title() + " · " + text.body();
+                    };
+                    Map<String, String> of = Map.of(MINUTES, minutes.id().toString());
+                    AuditValueLocation signed = sealed(minutes, language.equals("es") ? "paper" : "paperOfCopy", records);
+                    return Stream.of(
+                            new ProofDocument(
+                                    path + "." + language + ".pdf",
+                                    MINUTES,
+                                    name,
+                                    proofDocumentOwner,
+                                    signed == null ? Map.of() : of,
+                                    signed,
+                                    () -> InLanguage.of(
+                                            Locale.forLanguageTag(language),
+                                            () -> minutesPaper.asItLies(load(minutes), language))),
+                            new ProofDocument(
+                                    path + "." + language + ".json",
+                                    SEALED,
+                                    name,
+                                    proofDocumentOwner,
+                                    of,
+                                    sealed(minutes, language.equals("es") ? "digest" : "digestOfCopy", records),
+                                    () -> bytes(canonical.write(load(minutes).in(language)))));
+                })
+                .toList();
+    }
+
+    /** A readable copy of the voting log, whose text is sealed with the minutes. */
+    private ProofDocument annex(ProofMinutes minutes) {
+        return new ProofDocument(
+                "minutes/" + minutes.id() + "-annex.es.pdf",
+                MINUTES,
+                () -> message(
+                        "council.minutes.annex.title",
+                        load(minutes)
+                                .in(LocaleContextHolder.getLocale().getLanguage())
+                                .title()),
+                ProofDocumentOwner.of(AuditStream.body(minutes.body())),
+                Map.of(),
+                null,
+                () -> minutesPaper.annex(load(minutes), "es").content());
+    }
+
+    private Minutes load(ProofMinutes minutes) {
+        return minutesList.find(minutes.id()).orElseThrow();
+    }
+
+    private static @Nullable AuditValueLocation sealed(ProofMinutes minutes, String field, List<HeldValue> records) {
+        return records.stream()
+                .filter(it -> it.kind().equals(MINUTES)
+                        && it.field().equals(field)
+                        && minutes.id().toString().equals(it.ids().get(MINUTES)))
+                .findFirst()
+                .map(it -> new AuditValueLocation(new AuditStream(it.stream()), it.seq(), it.at()))
+                .orElse(null);
+    }
+
+    private static ProofDocument printed(
+            String path, ProofDocumentOwner proofDocumentOwner, Supplier<String> name, String language, Supplier<byte[]> content) {
+        return new ProofDocument(
+                path + "." + language + ".pdf",
+                "dossier",
+                name,
+                proofDocumentOwner,
+                Map.of(),
+                null,
+                () -> InLanguage.of(Locale.forLanguageTag(language), content));
+    }
+
+    private List<ProofDocument> files(SealFinder seals) {
+        List<DocumentView> stored = storedFiles(seals);
+        Set<String> found = stored.stream().map(it -> it.id().toString()).collect(Collectors.toSet());
+        return Stream.concat(
+                        // proofs are passed on, so even an auditor's has a withdrawn file only as part of a decision
+                        stored.stream()
+                                .filter(it -> !it.withdrawn() || read.isFrozen(it))
+                                .map(it -> file(it, seals)),
+                        new TreeMap<>(seals.files)
+                                .entrySet().stream()
+                                        .filter(it -> !found.contains(it.getKey()))
+                                        .map(it -> new ProofDocument(
+                                                "files/" + it.getKey(),
+                                                "file",
+                                                it::getKey,
+                                                ProofDocumentOwner.of(it.getValue().stream()),
+                                                Map.of("document", it.getKey()),
+                                                it.getValue(),
+                                                null)))
+                .toList();
+    }
+
+    private List<DocumentView> storedFiles(SealFinder seals) {
+        Map<UUID, List<String>> byInitiative = new TreeMap<>();
+        seals.files.forEach((id, auditValueLocation) -> auditValueLocation.stream().initiative().ifPresent(it -> byInitiative
+                .computeIfAbsent(it, initiative -> new ArrayList<>())
+                .add(id)));
+        return byInitiative.entrySet().stream()
+                .flatMap(it -> documents.views(it.getKey(), it.getValue()).stream())
+                .sorted(Comparator.comparing(DocumentView::uploadedAt).thenComparing(DocumentView::id))
+                .toList();
+    }
+
+    private ProofDocument file(DocumentView document, SealFinder seals) {
+        String id = document.id().toString();
+        String name = read.uploadedName(document);
+        String ending = name.replaceFirst("(?s).*(\\.[A-Za-z0-9]{1,5})$", "$1");
+        return new ProofDocument(
+                "files/" + id + (ending.startsWith(".") && ending.length() <= 6 ? ending : ""),
+                "file",
+                () -> name,
+                new ProofDocumentOwner(AuditStream.initiative(document.initiative()), seals.projects.get(id)),
+                Map.of("document", id),
+                seals.files.get(id),
+                seals.uses.getOrDefault(id, seals.files.get(id)),
+                out -> read.stored(document.id()).writeTo(out));
+    }
+
+    private String message(String key, Object... values) {
+        return String.valueOf(messages.getMessage(key, values, LocaleContextHolder.getLocale()));
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,46 @@
+package org.hito.assurance.proof;
+
+import java.util.Optional;
+import java.util.UUID;
+import org.hito.audit.AuditStream;
+import org.hito.audit.History;
+import org.hito.audit.HistoryEntry;
+import org.hito.audit.HistoryQuery;
+import org.hito.council.item.Item;
+import org.hito.platform.PageLimit;
+import org.hito.platform.PageOf;
+import org.springframework.stereotype.Component;
+
+/**
+ * Finds the audit entry of the score with which a project was submitted to a body. The entry names the decision table that
+ * computed it.
+ */
+@Component
+class ScoreEntryFinder {
+
+    private final History history;
+
+    ScoreEntryFinder(History history) {
+        this.history = history;
+    }
+
+    /** The last score before the matter was submitted; empty if the matter is not about a project. */
+    Optional<HistoryEntry> of(Item item) {
+        UUID initiative = item.initiative();
+        UUID project = item.project();
+        if (initiative == null || project == null) {
+            return Optional.empty();
+        }
+        AuditStream stream = AuditStream.initiative(initiative);
+        HistoryQuery scores = new HistoryQuery(stream, null, "project.gate-assessed", null, null, true);
+        return history.find(stream, "council.item-submitted", "item", item.id().toString())
+                .flatMap(asked -> PageOf.all(after -> history.page(scores, after, PageLimit.MAX))
+                        .filter(it -> it.seq() < asked.seq() && isOf(it, project))
+                        .findFirst());
+    }
+
+    private static boolean isOf(HistoryEntry entry, UUID project) {
+        return entry.data() != null
+                && project.toString().equals(String.valueOf(entry.data().get("project")));
+    }
+}

@@ -1,0 +1,257 @@
+package org.hito.assurance.search;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.audit.HistorySearch;
+import org.hito.audit.HistorySearch.Word;
+import org.hito.history.InitiativeHistory;
+import org.hito.history.InitiativeHistory.Told;
+import org.hito.history.TrailDesk;
+import org.hito.platform.BadInput;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.PageLimit;
+import org.hito.platform.PageOf;
+import org.hito.platform.web.AllTexts;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** The auditor's search across the whole audit log. */
+@Component
+public class AuditSearch {
+
+    /** Left out by default, because an auditor's own reads and checks would come before everything else. */
+    private static final Set<String> READING = Set.of("audit.read", "audit.verified");
+
+    private static final Set<String> ACCESS = Set.of("audit.read", "audit.verified", "audit.exported");
+
+    private static final Set<String> NO_CHANGE =
+            Stream.concat(ACCESS.stream(), Stream.of("access.refused")).collect(Collectors.toUnmodifiableSet());
+
+    private static final String ERASED = "audit.value-erased";
+
+    /** An erasure has one entry of its own, and one for each erased value. */
+    private static final Set<String> KEEPING = Set.of("keeping", ERASED);
+
+    /** Maintenance events of the audit log itself, as opposed to reads. */
+    private static final Set<String> UPKEEP = Set.of(
+            "upkeep",
+            "audit.baseline-recorded",
+            "audit.copy-joined",
+            "audit.difference-found",
+            "audit.difference-resolved",
+            "audit.earlier-facts-told",
+            "audit.earlier-steps-recorded",
+            "audit.messages-held",
+            "audit.restored",
+            "audit.restored-elsewhere",
+            "audit.search-mended",
+            "audit.steps-recorded",
+            "audit.stopped-suddenly",
+            "audit.went-live");
+
+    /** Events that grant or remove a role in the community, a body or an initiative. They occur in all three kinds of stream. */
+    private static final Set<String> ROLES = Set.of(
+            "identity.role-given",
+            "identity.role-given-by-rule",
+            "identity.role-taken",
+            "identity.role-taken-by-rule",
+            "council.seat-given",
+            "council.seat-taken",
+            "council.substitute-given",
+            "council.substitute-taken",
+            "council.chair-elected",
+            "initiative.team-joined",
+            "initiative.team-left",
+            "initiative.stand-in-named",
+            "initiative.stand-in-over",
+            "initiative.succeeded",
+            "operation.director-appointed");
+
+    /** The role events, plus those that add, rename, invite or admit a person. Excludes sign-ins, tokens and passwords. */
+    private static final Set<String> PEOPLE = Stream.concat(
+                    ROLES.stream(),
+                    Stream.of(
+                            "identity.first-administrator-made",
+                            "identity.firm-account-changed",
+                            "identity.firm-account-opened",
+                            "identity.invitation-withdrawn",
+                            "identity.newcomer-let-in",
+                            "identity.person-added",
+                            "identity.person-came",
+                            "identity.person-changed",
+                            "identity.person-disabled",
+                            "identity.person-enabled",
+                            "identity.person-invited",
+                            "identity.service-account-created",
+                            "keeping.data-erased"))
+            .collect(Collectors.toUnmodifiableSet());
+
+    /** How many pages of entries are rendered and searched as text if no entry's data contain all search terms. */
+    private static final int TOLD = 10;
+
+    /** Shorter hexadecimal strings are treated as ordinary words. */
+    private static final Pattern FINGERPRINT = Pattern.compile("[0-9a-f]{10,64}");
+
+    /**
+     * The search criteria; null means no restriction.
+     *
+     * @param words terms that must all occur in an entry's description, its data, or the names of the people and records
+     *     that it mentions
+     * @param person the username or name of the acting user or of a person mentioned
+     * @param to the last day, inclusive
+     * @param reading whether to include reads by auditors
+     * @param about the id of the record or person that the entries concern
+     */
+    public record Criteria(
+            @Nullable String words,
+            @Nullable String kind,
+            @Nullable String person,
+            @Nullable LocalDate from,
+            @Nullable LocalDate to,
+            boolean reading,
+            @Nullable UUID about) {
+
+        /** Whether the search text has no letters or digits, and so can match nothing. */
+        public boolean signsAlone() {
+            return words != null && TypedText.isSigns(words);
+        }
+    }
+
+    private final TrailDesk desk;
+    private final HistorySearch search;
+    private final InitiativeHistory sentences;
+    private final AuditSearchTermResolver words;
+    private final VotedMatters matters;
+    private final CommunityCalendar calendar;
+    private final AllTexts texts;
+
+    AuditSearch(
+            TrailDesk desk,
+            HistorySearch search,
+            InitiativeHistory sentences,
+            AuditSearchTermResolver words,
+            VotedMatters matters,
+            CommunityCalendar calendar,
+            AllTexts texts) {
+        this.desk = desk;
+        this.search = search;
+        this.sentences = sentences;
+        this.words = words;
+        this.matters = matters;
+        this.calendar = calendar;
+        this.texts = texts;
+    }
+
+    /** The event categories that can be used as a filter. */
+    public SortedSet<String> kinds() {
+        return texts.behind("portfolio.history.kind.");
+    }
+
+    /** The category of an event, apart from the categories about people. */
+    public static String kind(String event) {
+        if (event.equals(ERASED)) {
+            return "keeping";
+        }
+        return UPKEEP.contains(event) ? "upkeep" : event.replaceFirst("\\..*", "");
+    }
+
+    /** Newest first. A hash finds its own entry, the entries whose evidence file has that hash, and those that mention it. */
+    public PageOf<Told> page(Criteria criteria, @Nullable String after, int limit) {
+        return pages(criteria, limit).apply(after);
+    }
+
+    /** Returns a function from a cursor to its page, for reading several pages. The search terms are resolved only once. */
+    public Function<@Nullable String, PageOf<Told>> pages(Criteria criteria, int limit) {
+        desk.mustAudit();
+        if (criteria.kind() != null && !kinds().contains(criteria.kind())) {
+            throw new BadInput("problem.bad-choice", "kind", String.join(", ", kinds()));
+        }
+        if (criteria.signsAlone()) {
+            return after -> new PageOf<>(List.of(), null);
+        }
+        List<TypedText.Part> parts =
+                words.parts(criteria.words() == null ? "" : criteria.words().strip());
+        List<Word> found = parts.stream().map(this::word).toList();
+        HistorySearch.Sought sought = sought(criteria, found);
+        return after -> {
+            PageOf<Told> page = search.page(sought, after, limit).with(sentences::told);
+            return after == null && page.items().isEmpty() && parts.size() > 1
+                    ? searchDescriptions(sought(criteria, List.of(words.likeliest(found))), parts, limit)
+                    : page;
+        };
+    }
+
+    private Word word(TypedText.Part part) {
+        Word word = words.word(part);
+        return FINGERPRINT.matcher(part.plain()).matches()
+                ? new Word(
+                        word.patterns(),
+                        word.exactly(),
+                        word.events(),
+                        word.things(),
+                        search.withFingerprint(part.plain()))
+                : word;
+    }
+
+    private static Set<String> kinds(@Nullable String asked) {
+        if (asked == null) {
+            return Set.of();
+        }
+        return switch (asked) {
+            case "person" -> PEOPLE;
+            case "role" -> ROLES;
+            case "keeping" -> KEEPING;
+            case "audit" -> ACCESS;
+            case "upkeep" -> UPKEEP;
+            default -> Set.of(asked);
+        };
+    }
+
+    /** The events to exclude. A rejected request did not change the record that it concerns. */
+    private static Set<String> excludedEvents(Criteria criteria) {
+        if (criteria.reading() || "audit".equals(criteria.kind())) {
+            return Set.of();
+        }
+        return criteria.about() == null || "access".equals(criteria.kind()) ? READING : NO_CHANGE;
+    }
+
+    private HistorySearch.Sought sought(Criteria criteria, List<Word> found) {
+        UUID thing = criteria.about();
+        Optional<Word> about = Optional.ofNullable(thing).flatMap(words::about);
+        return new HistorySearch.Sought(
+                Stream.concat(found.stream(), about.stream()).toList(),
+                thing != null && about.isEmpty() ? matters.all(thing) : null,
+                desk.who(criteria.person()),
+                kinds(criteria.kind()),
+                excludedEvents(criteria),
+                criteria.from() == null ? null : calendar.startOf(criteria.from()),
+                criteria.to() == null ? null : calendar.startOf(criteria.to().plusDays(1)));
+    }
+
+    /**
+     * Fallback for terms that are stored in no entry, such as a step's subject: renders the newest entries and returns those
+     * whose description contains all terms.
+     */
+    private PageOf<Told> searchDescriptions(HistorySearch.Sought sought, List<TypedText.Part> parts, int limit) {
+        List<Told> found = new ArrayList<>();
+        String next = null;
+        for (int pages = 0; pages < TOLD && found.size() < limit && (pages == 0 || next != null); pages++) {
+            PageOf<Told> page = search.page(sought, next, PageLimit.MAX).with(sentences::told);
+            page.items().stream()
+                    .filter(it -> TypedText.says(it.sentence(), parts))
+                    .limit(limit - found.size())
+                    .forEach(found::add);
+            next = page.next();
+        }
+        return new PageOf<>(found, null);
+    }
+}

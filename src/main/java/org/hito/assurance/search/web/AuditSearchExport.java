@@ -1,0 +1,132 @@
+package org.hito.assurance.search.web;
+
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.hito.assurance.search.AuditSearch;
+import org.hito.audit.ReadingTrail;
+import org.hito.history.EntryFacts;
+import org.hito.history.InitiativeHistory.Told;
+import org.hito.history.TrailNames;
+import org.hito.history.web.EntriesAsJson;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.PageLimit;
+import org.hito.platform.PageOf;
+import org.hito.platform.web.Csv;
+import org.hito.platform.web.ExpensiveExport;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Controller;
+import org.springframework.web.bind.annotation.GetMapping;
+
+/** Exports the results of an audit log search: as CSV with one column per field, or as JSON with all data. */
+@Controller
+class AuditSearchExport {
+
+    /** A format that spreadsheets can parse, in the community's time zone. */
+    private static final DateTimeFormatter MOMENT = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss");
+
+    private static final List<String> COLUMNS =
+            List.of("at", "who", "username", "kind", "sentence", "history", "entry");
+
+    private final AuditSearch search;
+    private final EntryFacts facts;
+    private final TrailNames names;
+    private final ReadingTrail reading;
+    private final CommunityCalendar calendar;
+    private final MessageSource texts;
+    private final EntriesAsJson entries;
+
+    AuditSearchExport(
+            AuditSearch search,
+            EntryFacts facts,
+            TrailNames names,
+            ReadingTrail reading,
+            CommunityCalendar calendar,
+            MessageSource texts,
+            EntriesAsJson entries) {
+        this.search = search;
+        this.facts = facts;
+        this.names = names;
+        this.reading = reading;
+        this.calendar = calendar;
+        this.texts = texts;
+        this.entries = entries;
+    }
+
+    @GetMapping("/audit/search.csv")
+    @ExpensiveExport
+    void csv(AuditSearchQuery asked, HttpServletResponse response) throws IOException {
+        Function<@Nullable String, PageOf<Told>> pages = search.pages(asked.toCriteria(), PageLimit.MAX);
+        PageOf<Told> first = pages.apply(null);
+        PrintWriter out = begin(asked, "csv", "text/csv", response);
+        out.write('\ufeff');
+        out.write(Csv.downloadLine(Stream.concat(
+                        COLUMNS.stream().map(it -> text("portfolio.audit.search.column." + it, it)),
+                        Stream.concat(facts.headings().stream(), Stream.of(text("portfolio.entry.hash", "hash"))))
+                .toArray()));
+        each(pages, first, page -> lines(page, out));
+    }
+
+    private void lines(List<Told> page, PrintWriter out) {
+        Map<String, String> histories =
+                names.said(page.stream().map(it -> it.entry().stream()).toList());
+        List<List<@Nullable Object>> told =
+                facts.of(page.stream().map(Told::entry).toList());
+        for (int n = 0; n < page.size(); n++) {
+            Told it = page.get(n);
+            String kind = AuditSearch.kind(it.entry().event());
+            List<@Nullable Object> cells = new ArrayList<>();
+            cells.add(MOMENT.format(calendar.at(it.entry().at())));
+            cells.add(it.who() == null ? text("audit.process", "") : it.who().displayName());
+            cells.add(it.who() == null ? null : it.who().username());
+            cells.add(text("portfolio.history.kind." + kind, kind));
+            cells.add(it.sentence());
+            cells.add(histories.get(it.entry().stream()));
+            cells.add(it.entry().seq());
+            cells.addAll(told.get(n));
+            cells.add(it.entry().hash());
+            out.write(Csv.downloadLine(cells.toArray()));
+        }
+    }
+
+    @GetMapping("/audit/search.json")
+    @ExpensiveExport
+    void json(AuditSearchQuery asked, HttpServletResponse response) throws IOException {
+        Stream<Told> found = PageOf.all(search.pages(asked.toCriteria(), PageLimit.MAX));
+        entries.write(found, begin(asked, "json", "application/json", response));
+    }
+
+    /** Starts the download. Call it only after all checks that can reject the request. */
+    private PrintWriter begin(AuditSearchQuery asked, String format, String type, HttpServletResponse response)
+            throws IOException {
+        String query = asked.query();
+        reading.exported("/audit/search" + (query.isEmpty() ? "" : "?" + query), format);
+        response.setContentType(type);
+        response.setCharacterEncoding(StandardCharsets.UTF_8);
+        response.setHeader("Content-Disposition", "attachment; filename=\"trail." + format + "\"");
+        return response.getWriter();
+    }
+
+    private void each(Function<@Nullable String, PageOf<Told>> pages, PageOf<Told> first, Consumer<List<Told>> write) {
+        write.accept(first.items());
+        for (String next = first.next(); next != null; ) {
+            PageOf<Told> page = pages.apply(next);
+            write.accept(page.items());
+            next = page.next();
+        }
+    }
+
+    private String text(String key, String otherwise) {
+        return String.valueOf(texts.getMessage(key, null, otherwise, LocaleContextHolder.getLocale()));
+    }
+}

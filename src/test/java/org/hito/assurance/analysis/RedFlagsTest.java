@@ -1,0 +1,387 @@
+package org.hito.assurance.analysis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
+
+import com.jayway.jsonpath.JsonPath;
+import java.nio.charset.StandardCharsets;
+import java.sql.Timestamp;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.hito.audit.AuditStream;
+import org.hito.audit.Difference;
+import org.hito.audit.History.Place;
+import org.hito.audit.Trail;
+import org.hito.audit.TrailEntry;
+import org.hito.council.rule.Vote;
+import org.hito.creation.phase.CreationScene;
+import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.MovableClock;
+import org.hito.testing.Answer;
+import org.hito.testing.As;
+import org.hito.testing.HitoTest;
+import org.hito.testing.Statements;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.test.web.servlet.MockMvc;
+
+/** Checks that each red flag finds its cases with the supporting audit entries, and ignores similar but harmless ones. */
+@HitoTest
+class RedFlagsTest {
+
+    private static final String CONTRIBUTIONS = "/api/contributions";
+
+    @Autowired
+    CreationScene scene;
+
+    @Autowired
+    Trail trail;
+
+    @Autowired
+    CommunityCalendar calendar;
+
+    @Autowired
+    MovableClock clock;
+
+    @Autowired
+    RedFlagScanner look;
+
+    @Autowired
+    HiddenRedFlags hidden;
+
+    @Autowired
+    JdbcClient jdbc;
+
+    @Autowired
+    MockMvc mvc;
+
+    @Autowired
+    As as;
+
+    private Stage stage;
+    private UUID auditor;
+
+    @BeforeEach
+    void register() {
+        stage = scene.registered();
+        auditor = scene.person("auditor", "AUDITOR");
+    }
+
+    @Test
+    void a_list_says_that_it_is_not_whole_only_while_it_is_not() {
+        found(RedFlag.LATE);
+
+        assertThat(Answer.of(mvc, 200, get("/audit/clues?clue=LATE").with(as.visitor(auditor))))
+                .as("everything was looked through for the list before this one")
+                .contains("Tipo de alerta")
+                .doesNotContain("Todavía se están revisando");
+    }
+
+    @Test
+    void whoever_prepared_a_project_and_decided_on_it_is_told_with_both_entries() {
+        UUID other = scene.person("professional", "PROFESSIONAL");
+        String own = UUID.randomUUID().toString();
+        String foreign = UUID.randomUUID().toString();
+        wrote(stage.director(), entry("project.proposed").with("project", own).with("name", "Propio"));
+        wrote(other, entry("project.proposed").with("project", foreign).with("name", "Ajeno"));
+        wrote(
+                stage.director(),
+                entry("project.gate-decided").with("project", own).with("decision", "GO"));
+        wrote(
+                stage.director(),
+                entry("project.gate-decided").with("project", foreign).with("decision", "GO"));
+
+        String found = found(RedFlag.SAME_PERSON);
+        assertThat(read(found, ".entry.data.project")).containsExactly(own);
+        assertThat(read(found, ".before.event")).containsExactly("project.proposed");
+    }
+
+    @Test
+    void a_party_that_votes_is_found_however_its_name_is_written_and_others_are_not() {
+        String title = "Uso del laboratorio";
+        wrote(
+                stage.director(),
+                entry("council.item-submitted").with("title", title).with("parties", List.of("Tejidos Uno S.A.S.")));
+        for (String institution : List.of("TEJIDOS UNO S.A.S.", "Tejidos Dos")) {
+            wrote(
+                    stage.director(),
+                    entry("council.ballot-cast")
+                            .with("title", title)
+                            .with("institution", institution)
+                            .with("vote", "APPROVE"));
+        }
+
+        String found = found(RedFlag.SAME_FIRM);
+        assertThat(read(found, ".entry.data.institution")).containsExactly("TEJIDOS UNO S.A.S.");
+        assertThat(JsonPath.<List<Boolean>>read(found, mine(".firm.registered")))
+                .as("the register does not know it")
+                .containsExactly(false);
+    }
+
+    @Test
+    void a_party_votes_on_its_own_matter_and_not_on_another_one_of_the_same_title() {
+        scene.workUntilNothingWaits(stage);
+        scene.council(stage, Vote.APPROVE);
+        Map<String, Object> round = jdbc.sql(
+                        "SELECT r.id::text AS id, r.item::text AS item FROM council_round r JOIN council_item i ON i.id = r.item WHERE i.initiative = ?")
+                .param(stage.initiative())
+                .query()
+                .listOfRows()
+                .get(0);
+        String title = "Uso del taller";
+        Map.of("Tejidos Uno", UUID.randomUUID(), "Tejidos Dos", round.get("item"))
+                .forEach((party, item) -> wrote(
+                        stage.director(),
+                        entry("council.item-submitted")
+                                .with("item", item.toString())
+                                .with("title", title)
+                                .with("parties", List.of(party))));
+        for (String institution : List.of("Tejidos Uno", "Tejidos Dos")) {
+            wrote(
+                    stage.director(),
+                    entry("council.ballot-cast")
+                            .with("round", round.get("id"))
+                            .with("title", title)
+                            .with("institution", institution)
+                            .with("vote", "APPROVE"));
+        }
+
+        assertThat(read(found(RedFlag.SAME_FIRM), ".entry.data.institution")).containsExactly("Tejidos Dos");
+    }
+
+    @Test
+    void of_two_alike_payments_only_the_one_to_somebody_of_the_initiative_is_a_clue() {
+        String contribution = contribution();
+        wrote(
+                stage.director(),
+                entry("council.ballot-cast")
+                        .with("title", "Otro asunto")
+                        .with("institution", "Gobernación del Norte")
+                        .with("vote", "APPROVE"));
+        String receipt = ",\"evidence\":[\"" + scene.upload(stage) + "\"]";
+        send(contribution + "/spendings", movement("Papel", ",\"payee\":\"Papelería Tres\""));
+        send(contribution + "/spendings", movement("Papel", ",\"payee\":\"Hilos del Sur\"" + receipt));
+        send(contribution + "/spendings", movement("Papel", ",\"payee\":\"gobernacion del norte\"" + receipt));
+        send(contribution + "/spendings", movement("Papel", receipt));
+
+        assertThat(read(found(RedFlag.SAME_FIRM), ".entry.data.payee"))
+                .containsExactlyInAnyOrder("Hilos del Sur", "gobernacion del norte");
+        assertThat(read(found(RedFlag.NO_RECEIPT), ".entry.data.payee")).containsExactly("Papelería Tres");
+        assertThat(Answer.of(mvc, 200, get("/audit/clues?clue=SAME_FIRM").with(as.visitor(auditor))))
+                .contains("pagado a gobernacion del norte: 200 COP, Papel");
+    }
+
+    /** Whom they paid, and with which file, stands in the rows alone. */
+    @Test
+    void entries_of_earlier_versions_are_told_apart_too() {
+        String contribution = contribution().substring(CONTRIBUTIONS.length() + 1);
+        for (String payee : List.of("Papelería Tres", "Hilos del Sur")) {
+            jdbc.sql(
+                            """
+                            INSERT INTO contribution_movement (id, contribution, kind, day, amount, concept, payee, evidence, told_by, recorded_at)
+                            VALUES (gen_random_uuid(), CAST(? AS uuid), 'SPENT', '2026-01-02', 5, 'Papel', ?, CAST(? AS text[]), 'spend-contribution', ?)
+                            """)
+                    .params(
+                            contribution,
+                            payee,
+                            payee.startsWith("Hilos") ? "{un-archivo}" : "{}",
+                            Timestamp.from(clock.instant()))
+                    .update();
+            clock.advance(Duration.ofMinutes(1));
+            wrote(
+                    stage.director(),
+                    entry("actor.contribution-spent")
+                            .with("contribution", contribution)
+                            .with("name", payee + " (aporte)")
+                            .with("moved", 5)
+                            .with("day", "2026-01-02")
+                            .with("concept", "Papel"));
+        }
+
+        assertThat(read(found(RedFlag.SAME_FIRM), ".entry.data.name")).containsExactly("Hilos del Sur (aporte)");
+        assertThat(read(found(RedFlag.NO_RECEIPT), ".entry.data.name")).containsExactly("Papelería Tres (aporte)");
+    }
+
+    /** Money that has come, of which something can be spent. */
+    private String contribution() {
+        String made = send(
+                CONTRIBUTIONS,
+                """
+                {"data":{"initiative":"%s","project":"INITIATIVE","contributor":"Hilos del Sur S.A.S.","source":"PRIVATE","form":"CASH","amount":900,
+                 "currency":"COP","due":"2031-01-15","purpose":"Estudios","signed":true}}
+                """
+                        .formatted(stage.initiative()));
+        String contribution = CONTRIBUTIONS + "/" + JsonPath.read(made, "$.id");
+        send(contribution + "/receipts", movement("Llegó", ""));
+        return contribution;
+    }
+
+    @Test
+    void money_that_went_back_to_its_giver_without_a_file_is_both_clues() {
+        String contribution = contribution();
+        send(contribution + "/spendings", movement("Hilos", ",\"payee\":\"hilos del sur\""));
+        String receipt = ",\"evidence\":[\"" + scene.upload(stage) + "\"]";
+        send(contribution + "/spendings", movement("Con factura", ",\"payee\":\"Otra firma\"" + receipt));
+
+        assertThat(read(found(RedFlag.NO_RECEIPT), ".entry.data.concept")).containsExactly("Hilos");
+        look.scanAll();
+        String stream = "initiative:" + stage.initiative();
+        jdbc.sql("DELETE FROM portfolio_clue WHERE stream = ?").param(stream).update();
+        assertThat(hidden.others(null)).extracting(Difference::stream).contains(stream);
+        hidden.rebuild();
+        assertThat(read(found(RedFlag.NO_RECEIPT), ".entry.data.concept"))
+                .as("whoever asks whether all matches has it back")
+                .containsExactly("Hilos");
+        assertThat(hidden.others(null)).extracting(Difference::stream).doesNotContain(stream);
+        String found = found(RedFlag.SAME_FIRM);
+        assertThat(read(found, ".entry.data.concept")).containsExactly("Hilos");
+        assertThat(read(found, ".firm.name")).containsExactly("Hilos del Sur S.A.S.");
+        assertThat(JsonPath.<List<Boolean>>read(found, mine(".firm.registered")))
+                .containsExactly(true);
+    }
+
+    @Test
+    void what_is_written_down_within_a_month_is_not_dated_back() {
+        LocalDate today = calendar.today();
+        for (int days : List.of(RedFlag.DAYS_BACK, RedFlag.DAYS_BACK + 1)) {
+            wrote(
+                    stage.director(),
+                    entry("operation.communicated")
+                            .with("day", today.minusDays(days).toString()));
+        }
+
+        assertThat(read(found(RedFlag.DATED_BACK), ".day"))
+                .containsExactly(today.minusDays(RedFlag.DAYS_BACK + 1).toString());
+    }
+
+    @Test
+    void a_milestone_that_was_sent_back_after_its_planned_day_is_late_and_reopened() {
+        clock.advance(Duration.ofDays(3000));
+        scene.workUntilNothingWaits(stage);
+        scene.council(stage, Vote.RETURN);
+
+        assertThat(read(found(RedFlag.LATE), ".entry.event")).contains("initiative.milestone-decided");
+        assertThat(read(found(RedFlag.REOPENED), ".entry.event")).containsExactly("initiative.milestone-decided");
+    }
+
+    @Test
+    void a_gate_decided_after_its_task_was_due_is_late_and_others_are_not() {
+        String late = UUID.randomUUID().toString();
+        String inTime = UUID.randomUUID().toString();
+        for (String project : List.of(late, inTime)) {
+            wrote(
+                    stage.director(),
+                    entry("project.gate-decided").with("project", project).with("decision", "GO"));
+            jdbc.sql(
+                            """
+                            INSERT INTO inbox_task (id, process, process_definition, process_instance, business_key, element, form,
+                              project, created, due, due_order, state, done_at)
+                            SELECT :id, 'project-gate', '', '', :id, 'UserTask_DecideGate', 'decide-gate', CAST(:id AS uuid),
+                              at - interval '60 days', at + :days * interval '1 day', at, 'DONE', at
+                            FROM audit_entry WHERE stream = :stream ORDER BY seq DESC LIMIT 1
+                            """)
+                    .param("id", project)
+                    .param("days", project.equals(late) ? -40 : 1)
+                    .param("stream", "initiative:" + stage.initiative())
+                    .update();
+        }
+
+        String found = found(RedFlag.LATE);
+        assertThat(read(found, ".entry.data.project")).containsExactly(late);
+        assertThat(read(found, ".day")).hasSize(1);
+    }
+
+    /** Whoever owns the database takes an entry out of the lists: it is named, and there again after the next look at everything. */
+    @Test
+    void a_clue_that_was_hidden_is_missed() {
+        LocalDate day = calendar.today().minusDays(90);
+        wrote(stage.director(), entry("operation.communicated").with("day", day.toString()));
+        look.scanAll();
+        assertThat(read(found(RedFlag.DATED_BACK), ".day")).containsExactly(day.toString());
+        String stream = "initiative:" + stage.initiative();
+        assertThat(look.hidden()).extracting(Place::stream).doesNotContain(stream);
+
+        jdbc.sql("DELETE FROM portfolio_clue WHERE stream = ?").param(stream).update();
+        assertThat(hidden.others(null)).extracting(Difference::stream).contains(stream);
+        look.scanAll();
+        assertThat(read(found(RedFlag.DATED_BACK), ".day")).containsExactly(day.toString());
+        assertThat(hidden.others(null)).extracting(Difference::stream).doesNotContain(stream);
+    }
+
+    @Test
+    void every_list_is_the_auditors_alone_and_costs_the_same_however_much_it_finds() throws Exception {
+        String opened;
+        do {
+            // whatever others have written is looked through first
+            opened = mvc.perform(get("/audit/clues").with(as.visitor(auditor)))
+                    .andReturn()
+                    .getResponse()
+                    .getContentAsString(StandardCharsets.UTF_8);
+        } while (opened.contains("Todavía se están revisando"));
+        for (RedFlag redFlag : RedFlag.values()) {
+            String path = "/audit/clues?clue=" + redFlag;
+            assertThat(Statements.of(() -> mvc.perform(get(path).with(as.visitor(auditor)))
+                            .andExpect(it ->
+                                    assertThat(it.getResponse().getStatus()).isEqualTo(200))))
+                    .filteredOn(it -> it.sql().contains("audit_entry e"))
+                    .hasSizeBetween(1, 3);
+        }
+        for (String path : List.of("/audit/clues", "/audit/clues.csv", "/audit/clues.json", "/api/audit/clues")) {
+            var reader = path.startsWith("/api") ? as.person(stage.director()) : as.visitor(stage.director());
+            assertThat(mvc.perform(get(path).with(reader))
+                            .andReturn()
+                            .getResponse()
+                            .getStatus())
+                    .as(path)
+                    .isEqualTo(403);
+        }
+    }
+
+    private TrailEntry entry(String event) {
+        return TrailEntry.of(AuditStream.initiative(stage.initiative()), event);
+    }
+
+    private void wrote(UUID person, TrailEntry entry) {
+        scene.as(
+                person,
+                () -> scene.inTransaction(() -> {
+                    trail.record(entry);
+                    return entry;
+                }));
+    }
+
+    private String movement(String concept, String more) {
+        return "{\"data\":{\"day\":\"%s\",\"amount\":%s,\"concept\":\"%s\"%s}}"
+                .formatted(calendar.today(), concept.equals("Llegó") ? 900 : 200, concept, more);
+    }
+
+    private String send(String path, String body) {
+        int status = path.equals(CONTRIBUTIONS) ? 201 : 200;
+        return Answer.of(mvc, status, post(path).with(as.person(stage.director())), body);
+    }
+
+    private String found(RedFlag redFlag) {
+        return Answer.of(
+                mvc,
+                200,
+                get("/api/audit/clues?limit=200&from=2000-01-01&to=2199-01-01&clue=" + redFlag)
+                        .with(as.person(auditor)),
+                null);
+    }
+
+    /** Of this initiative: others have their own. */
+    private List<String> read(String found, String path) {
+        return JsonPath.read(found, mine(path));
+    }
+
+    private String mine(String path) {
+        return "$.items[?(@.entry.stream == 'initiative:" + stage.initiative() + "')]" + path;
+    }
+}

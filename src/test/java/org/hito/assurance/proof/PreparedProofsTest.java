@@ -1,0 +1,82 @@
+package org.hito.assurance.proof;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
+
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.hito.assurance.proof.PreparedProofs.PreparedProof;
+import org.hito.assurance.proof.PreparedProofs.State;
+import org.hito.identity.erasure.DataErased;
+import org.hito.identity.erasure.StandingErasures;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Checks that a prepared proof cannot be downloaded after some of its data were erased. */
+class PreparedProofsTest {
+
+    private final StandingErasures erasures = mock(StandingErasures.class);
+    private final PreparedProofs shelf = new PreparedProofs(erasures, Clock.systemUTC());
+    private final UUID person = UUID.randomUUID();
+
+    @AfterEach
+    void end() {
+        shelf.stop();
+    }
+
+    @Test
+    void an_erasure_takes_away_what_lies_there_and_what_is_being_written() throws InterruptedException {
+        shelf.make(person, "/before", proof(() -> {}));
+        finish("/first");
+        Path file = Objects.requireNonNull(kept("/before").file());
+        assertThat(file).exists();
+
+        shelf.make(person, "/meanwhile", proof(() -> {
+            when(erasures.last()).thenReturn(7L);
+            shelf.outdate(new DataErased());
+        }));
+        finish("/after");
+
+        assertThat(file).doesNotExist();
+        assertThat(kept("/before").state()).isEqualTo(State.OUTDATED);
+        assertThat(kept("/meanwhile").state()).isEqualTo(State.OUTDATED);
+        assertThat(kept("/meanwhile").file()).isNull();
+        finish("/last");
+        assertThat(kept("/after").state()).isEqualTo(State.MADE);
+    }
+
+    @Test
+    void what_another_copy_of_the_application_has_erased_is_not_taken_away_here() throws InterruptedException {
+        shelf.make(person, "/before", proof(() -> {}));
+        finish("/first");
+        Path file = Objects.requireNonNull(kept("/before").file());
+
+        when(erasures.last()).thenReturn(7L);
+
+        assertThat(kept("/before").state()).isEqualTo(State.OUTDATED);
+        assertThat(file).doesNotExist();
+    }
+
+    /** One is written at a time, so once this one begins, those before it are done. */
+    private void finish(String about) throws InterruptedException {
+        CountDownLatch begun = new CountDownLatch(1);
+        shelf.make(person, about, proof(begun::countDown));
+        assertThat(begun.await(30, TimeUnit.SECONDS)).isTrue();
+    }
+
+    private PreparedProof kept(String about) {
+        return shelf.find(person, about).orElseThrow();
+    }
+
+    private static Proofs.Proof proof(Runnable meanwhile) {
+        return new Proofs.Proof("name", "file.zip", (out, percent) -> {
+            out.write(1);
+            meanwhile.run();
+        });
+    }
+}
