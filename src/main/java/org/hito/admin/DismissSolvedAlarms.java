@@ -1,8 +1,8 @@
 package org.hito.admin;
 
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.None;
@@ -19,11 +19,11 @@ import org.springframework.http.HttpStatus;
 public class DismissSolvedAlarms implements ButtonCommand<None, None> {
 
     private final SolvedAlarms alarms;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    DismissSolvedAlarms(SolvedAlarms alarms, Trail trail) {
+    DismissSolvedAlarms(SolvedAlarms alarms, AuditLog auditLog) {
         this.alarms = alarms;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     @Override
@@ -33,7 +33,7 @@ public class DismissSolvedAlarms implements ButtonCommand<None, None> {
 
     @Override
     public None execute(None none) {
-        trail.record(TrailEntry.of(AuditStream.SYSTEM, SolvedAlarms.PUT_AWAY));
+        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, SolvedAlarms.PUT_AWAY));
         return None.NONE;
     }
 }

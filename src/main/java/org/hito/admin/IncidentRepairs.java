@@ -3,8 +3,8 @@ package org.hito.admin;
 import java.util.Objects;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.platform.NotFound;
 import org.hito.platform.StateMoved;
 import org.hito.workflow.engine.StuckJobs;
@@ -23,12 +23,12 @@ class IncidentRepairs {
 
     private final BlockedSteps steps;
     private final StuckJobs jobs;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    IncidentRepairs(BlockedSteps steps, StuckJobs jobs, Trail trail) {
+    IncidentRepairs(BlockedSteps steps, StuckJobs jobs, AuditLog auditLog) {
         this.steps = steps;
         this.jobs = jobs;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     /** Released clients retry jobs and external tasks without reasons. */
@@ -40,19 +40,19 @@ class IncidentRepairs {
 
     void retry(String id, @Nullable String grounds) {
         steps.find(id).ifPresentOrElse(steps::retry, () -> jobs.retry(id));
-        TrailEntry entry = TrailEntry.of(AuditStream.SYSTEM, RETRIED).with("job", id);
-        trail.record(grounds == null ? entry : entry.with("grounds", grounds));
+        AuditEntry entry = AuditEntry.of(AuditStream.SYSTEM, RETRIED).with("job", id);
+        auditLog.record(grounds == null ? entry : entry.with("grounds", grounds));
     }
 
     void reassign(String id, UUID person, String grounds) {
         BlockedStep step = step(id);
         steps.reassign(step, person);
-        trail.record(entry(REASSIGNED, step, grounds).with("person", person.toString()));
+        auditLog.record(entry(REASSIGNED, step, grounds).with("person", person.toString()));
     }
 
     void skip(String id, String grounds) {
         BlockedStep step = step(id);
-        trail.record(entry(SKIPPED, step, grounds));
+        auditLog.record(entry(SKIPPED, step, grounds));
         steps.skip(step, grounds);
     }
 
@@ -63,8 +63,8 @@ class IncidentRepairs {
                         : new NotFound("problem.job-not-found"));
     }
 
-    private TrailEntry entry(String event, BlockedStep step, String grounds) {
-        return TrailEntry.of(AuditStream.SYSTEM, event)
+    private AuditEntry entry(String event, BlockedStep step, String grounds) {
+        return AuditEntry.of(AuditStream.SYSTEM, event)
                 .with("element", step.element())
                 .with("name", steps.name(step))
                 .with("initiative", Objects.toString(step.initiative(), null))

@@ -10,10 +10,10 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.Checkpoints;
 import org.hito.audit.RecordAlarm;
 import org.hito.audit.RecordAlarms;
-import org.hito.audit.TrailAlarm;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLogAlarm;
+import org.hito.audit.AuditEntry;
 import org.hito.audit.record.EarlierFacts;
-import org.hito.audit.record.SearchCheck;
+import org.hito.audit.record.SearchIndexCheck;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.platform.NotAllowed;
@@ -35,12 +35,12 @@ public class SolvedAlarms implements EarlierFacts {
     private static final String UNTIL = "until";
 
     private final Checkpoints checkpoints;
-    private final SearchCheck search;
+    private final SearchIndexCheck search;
     private final People people;
     private final JdbcClient jdbc;
     private final RecordAlarms records;
 
-    SolvedAlarms(Checkpoints checkpoints, SearchCheck search, People people, JdbcClient jdbc, RecordAlarms records) {
+    SolvedAlarms(Checkpoints checkpoints, SearchIndexCheck search, People people, JdbcClient jdbc, RecordAlarms records) {
         this.checkpoints = checkpoints;
         this.search = search;
         this.people = people;
@@ -49,17 +49,17 @@ public class SolvedAlarms implements EarlierFacts {
     }
 
     /** All resolved alarms, most recently resolved first. */
-    public List<TrailAlarm> all() {
+    public List<AuditLogAlarm> all() {
         requireReader();
         return solvedSince(Instant.EPOCH);
     }
 
     /** The unresolved alarms, newest first. */
-    public List<TrailAlarm> unresolved() {
+    public List<AuditLogAlarm> unresolved() {
         requireReader();
         return checkpoints.alarms().stream()
-                .filter(TrailAlarm::stands)
-                .sorted(Comparator.comparing(TrailAlarm::at).reversed())
+                .filter(AuditLogAlarm::stands)
+                .sorted(Comparator.comparing(AuditLogAlarm::at).reversed())
                 .toList();
     }
 
@@ -86,7 +86,7 @@ public class SolvedAlarms implements EarlierFacts {
     }
 
     /** The last few resolved alarms that the current user has not dismissed. */
-    public List<TrailAlarm> latest() {
+    public List<AuditLogAlarm> latest() {
         return solvedSince(dismissedUntil()).stream().limit(FEW).toList();
     }
 
@@ -109,23 +109,23 @@ public class SolvedAlarms implements EarlierFacts {
 
     /** Converts the dismissals in the legacy table, one time per person, into audit entries. */
     @Override
-    public List<TrailEntry> entries() {
+    public List<AuditEntry> entries() {
         return jdbc.sql(
                         """
                         SELECT a.person, p.display_name, a.until FROM upkeep_alarms_put_away a JOIN person_view p ON p.id = a.person
                         ORDER BY a.until, a.person
                         """)
-                .query((row, n) -> TrailEntry.of(AuditStream.SYSTEM, PUT_AWAY_BEFORE)
+                .query((row, n) -> AuditEntry.of(AuditStream.SYSTEM, PUT_AWAY_BEFORE)
                         .with(PERSON, row.getString(1))
                         .with("name", row.getString(2))
                         .with(UNTIL, row.getTimestamp(3).toInstant().toString()))
                 .list();
     }
 
-    private List<TrailAlarm> solvedSince(Instant since) {
-        return Stream.concat(checkpoints.alarms().stream(), search.mended().stream())
+    private List<AuditLogAlarm> solvedSince(Instant since) {
+        return Stream.concat(checkpoints.alarms().stream(), search.resolvedAlarms().stream())
                 .filter(it -> it.mended() != null && it.mended().isAfter(since))
-                .sorted(Comparator.comparing(TrailAlarm::mended).reversed())
+                .sorted(Comparator.comparing(AuditLogAlarm::mended).reversed())
                 .toList();
     }
 

@@ -4,7 +4,7 @@ import java.util.List;
 import org.hito.audit.record.Amendments;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
-import org.hito.audit.record.TrailedRows;
+import org.hito.audit.record.AuditedRows;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
@@ -13,9 +13,9 @@ import org.springframework.stereotype.Component;
 class AnnulmentRecords implements RecordDeclaration {
 
     private final ObjectProvider<Amendments> amendments;
-    private final TrailedRows rows;
+    private final AuditedRows rows;
 
-    AnnulmentRecords(ObjectProvider<Amendments> amendments, TrailedRows rows) {
+    AnnulmentRecords(ObjectProvider<Amendments> amendments, AuditedRows rows) {
         this.amendments = amendments;
         this.rows = rows;
     }

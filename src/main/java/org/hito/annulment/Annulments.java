@@ -11,9 +11,9 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.audit.Amendable;
 import org.hito.audit.Comparison;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
-import org.hito.audit.record.TrailedRows;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
+import org.hito.audit.record.AuditedRows;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.Cursor;
 import org.hito.platform.PageOf;
@@ -38,13 +38,13 @@ public class Annulments {
     private static final Rows<Annulment> ROW = Rows.of(Annulment.class);
 
     private final JdbcClient jdbc;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final CurrentActor currentActor;
     private final Clock clock;
 
-    Annulments(JdbcClient jdbc, Trail trail, CurrentActor currentActor, Clock clock) {
+    Annulments(JdbcClient jdbc, AuditLog auditLog, CurrentActor currentActor, Clock clock) {
         this.jdbc = jdbc;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.currentActor = currentActor;
         this.clock = clock;
     }
@@ -63,7 +63,7 @@ public class Annulments {
      * @param records SQL that selects {@code id}, and the id of the page as {@code page}, for each record
      */
     public static Comparison comparison(
-            TrailedRows rows, String type, String event, String page, String field, String records) {
+            AuditedRows rows, String type, String event, String page, String field, String records) {
         String query =
                 """
                 SELECT a.record AS annulled, a.initiative, r.page AS "%s", a.grounds, a.replaced_by AS "replacedBy",
@@ -82,7 +82,7 @@ public class Annulments {
     }
 
     /** The same for a type whose annulled rows are deleted. Its declaration need not add it. */
-    public static Comparison comparison(TrailedRows rows, Amendable records) {
+    public static Comparison comparison(AuditedRows rows, Amendable records) {
         String query =
                 """
                 SELECT record AS annulled, initiative, title AS "recordTitle", grounds, at AS "annulledAt", person AS actor
@@ -150,17 +150,17 @@ public class Annulments {
      * @param entry the type's own audit entry, to which the annulment is added. Its stream names the initiative
      */
     @Transactional(propagation = Propagation.MANDATORY)
-    public void add(String type, UUID id, String grounds, @Nullable UUID replacedBy, TrailEntry entry) {
+    public void add(String type, UUID id, String grounds, @Nullable UUID replacedBy, AuditEntry entry) {
         add(type, Map.of(id, entry), grounds, replacedBy);
     }
 
     /** Annuls many records with one statement. Each id has its audit entry. */
     @Transactional(propagation = Propagation.MANDATORY)
-    public void addAll(String type, Map<UUID, TrailEntry> entries, String grounds) {
+    public void addAll(String type, Map<UUID, AuditEntry> entries, String grounds) {
         add(type, entries, grounds, null);
     }
 
-    private void add(String type, Map<UUID, TrailEntry> entries, String grounds, @Nullable UUID replacedBy) {
+    private void add(String type, Map<UUID, AuditEntry> entries, String grounds, @Nullable UUID replacedBy) {
         Instant now = clock.instant();
         jdbc.sql(
                         """
@@ -178,7 +178,7 @@ public class Annulments {
                         .map(it -> Objects.toString(it.data().get(TITLE), null))
                         .toArray(String[]::new))
                 .update();
-        entries.forEach((id, entry) -> trail.record(entry.with(RECORD, id.toString())
+        entries.forEach((id, entry) -> auditLog.record(entry.with(RECORD, id.toString())
                 .with("grounds", grounds)
                 .with("replacedBy", Objects.toString(replacedBy, null))
                 .with("annulledAt", now.toString())));

@@ -10,13 +10,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
-import org.hito.audit.ChainedTrail.Pending;
-import org.hito.audit.HeadLog.Step;
-import org.hito.audit.Trail.EngineRow;
+import org.hito.audit.ChainedAuditLog.Pending;
+import org.hito.audit.StreamHeadLog.Step;
+import org.hito.audit.AuditLog.EngineRow;
 import org.hito.audit.commit.CheckpointKey;
 import org.hito.audit.commit.Commit;
-import org.hito.audit.commit.KeptKey;
-import org.hito.audit.commit.OwnRuns;
+import org.hito.audit.commit.CachedSigningKey;
+import org.hito.audit.commit.ConsecutiveCommits;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.stereotype.Component;
@@ -55,12 +55,12 @@ class ChainWriter {
             """;
 
     private final JdbcTemplate jdbc;
-    private final KeptKey key;
-    private final OwnRuns runs = new OwnRuns();
+    private final CachedSigningKey key;
+    private final ConsecutiveCommits runs = new ConsecutiveCommits();
     private final SecureRandom random = new SecureRandom();
     private volatile Set<String> queuedEvents = Set.of();
 
-    ChainWriter(JdbcTemplate jdbc, KeptKey key) {
+    ChainWriter(JdbcTemplate jdbc, CachedSigningKey key) {
         this.jdbc = jdbc;
         this.key = key;
     }
@@ -119,8 +119,8 @@ class ChainWriter {
     }
 
     private Row chained(Pending pending, Head head) {
-        TrailEntry entry = pending.entry();
-        String data = Chain.canonical(entry.data());
+        AuditEntry entry = pending.entry();
+        String data = HashChain.canonical(entry.data());
         Map<String, String> values = JsonMembers.of(data);
         byte[] salts = SaltedValues.salts(random, values.size());
         Map<String, @Nullable Object> leaf = new LinkedHashMap<>();
@@ -140,14 +140,14 @@ class ChainWriter {
             leaf.put("engine", byInstance(pending.engine()));
         }
         leaf.put(ValueCheck.VALUES, SaltedValues.commitment(salts, values));
-        String canonical = Chain.canonical(leaf);
+        String canonical = HashChain.canonical(leaf);
         return new Row(
                 pending,
                 entry.stream().name(),
                 head.seq + 1,
                 canonical,
                 head.hash,
-                Chain.link(head.hash, canonical),
+                HashChain.link(head.hash, canonical),
                 salts,
                 data);
     }
@@ -166,7 +166,7 @@ class ChainWriter {
     }
 
     private void write(List<Row> rows, List<Commit> commits) {
-        CheckpointKey now = key.now();
+        CheckpointKey now = key.current();
         int n = rows.size();
         String[] streams = rows.stream().map(Row::stream).toArray(String[]::new);
         Long[] seqs = rows.stream().map(Row::seq).toArray(Long[]::new);
@@ -210,8 +210,8 @@ class ChainWriter {
 
     private record Head(long seq, byte[] hash) {
 
-        Pin pin() {
-            return Pin.of(seq, hash);
+        StreamHead pin() {
+            return StreamHead.of(seq, hash);
         }
     }
 

@@ -25,7 +25,7 @@ import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.hito.audit.Checkpoints.Signer;
-import org.hito.audit.TrailVerifier.Flaw;
+import org.hito.audit.AuditLogVerifier.Flaw;
 import org.hito.audit.commit.CheckpointKey;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -100,7 +100,7 @@ final class CheckpointFiles {
      */
     record Reading(
             @Nullable LastCheckpoints run,
-            List<Map<String, Pin>> seen,
+            List<Map<String, StreamHead>> seen,
             Set<Flaw> flaws,
             List<Long> changed,
             long last) {
@@ -119,11 +119,11 @@ final class CheckpointFiles {
                 return stream -> Long.MAX_VALUE;
             }
             Map<String, Long> proved = new HashMap<>();
-            boolean strict = flaws.isEmpty() && run.last().wantsSignatures();
+            boolean strict = flaws.isEmpty() && run.last().requiresSignatures();
             if (strict) {
                 run.heads().forEach((stream, head) -> proved.put(stream, head.seq()));
             }
-            for (TrailAlarm it : run.last().alarms()) {
+            for (AuditLogAlarm it : run.last().alarms()) {
                 Long after = it.signedAfter();
                 if (it.stands() && after != null) {
                     proved.put(it.stream(), after);
@@ -137,10 +137,10 @@ final class CheckpointFiles {
             return run == null ? List.of() : run.last().signers();
         }
 
-        Pins pins() {
-            Pins pins = new Pins();
-            seen.forEach(heads -> heads.forEach(pins::add));
-            return pins;
+        NotedHeads pins() {
+            NotedHeads notedHeads = new NotedHeads();
+            seen.forEach(heads -> heads.forEach(notedHeads::add));
+            return notedHeads;
         }
     }
 
@@ -195,7 +195,7 @@ final class CheckpointFiles {
         LastCheckpoints run = LastCheckpoints.of(before, later);
         boolean right = flaws.isEmpty() && run.last().checked();
         known = right ? run : null;
-        List<Map<String, Pin>> seen = new ArrayList<>();
+        List<Map<String, StreamHead>> seen = new ArrayList<>();
         if (right) {
             seen.add(run.heads());
         } else {
@@ -239,7 +239,7 @@ final class CheckpointFiles {
     }
 
     /** Whether this checkpoint is currently as it was signed here, even if it was changed in between. */
-    boolean stands(long number) {
+    boolean isIntact(long number) {
         SignedCheckpoint found = Files.exists(file(number)) ? read(file(number)) : null;
         return found != null
                 && found.told().number() == number
@@ -261,7 +261,7 @@ final class CheckpointFiles {
         }
     }
 
-    Optional<SeenCheckpoint> numbered(long number) {
+    Optional<ExportedCheckpoint> numbered(long number) {
         return Files.exists(file(number)) ? Optional.of(seen(content(number))) : Optional.empty();
     }
 
@@ -274,12 +274,12 @@ final class CheckpointFiles {
         }
     }
 
-    SeenCheckpoint seen(String content) {
+    ExportedCheckpoint seen(String content) {
         JsonNode kept = json.readTree(content);
         String words = kept.path("statement").asString("");
         SignedCheckpoint signed =
                 new SignedCheckpoint(hash(words), kept.path("publicKey").asString(""), json.readTree(words));
-        return new SeenCheckpoint(content, signed.hash(), signed.heads());
+        return new ExportedCheckpoint(content, signed.hash(), signed.heads());
     }
 
     String publicKey() {
@@ -292,7 +292,7 @@ final class CheckpointFiles {
     }
 
     SignedCheckpoint write(long number, TreeMap<String, Object> statement) {
-        String words = Chain.canonical(statement);
+        String words = HashChain.canonical(statement);
         CheckpointKey key = key();
         TreeMap<String, Object> kept = new TreeMap<>();
         kept.put("statement", words);
@@ -317,6 +317,6 @@ final class CheckpointFiles {
     }
 
     private static String hash(String words) {
-        return HexFormat.of().formatHex(Chain.link(new byte[0], words));
+        return HexFormat.of().formatHex(HashChain.link(new byte[0], words));
     }
 }

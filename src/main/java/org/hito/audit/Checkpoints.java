@@ -13,8 +13,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.hito.audit.CheckpointFiles.Reading;
-import org.hito.audit.TrailVerifier.Flaw;
-import org.hito.audit.TrailVerifier.Problem;
+import org.hito.audit.AuditLogVerifier.Flaw;
+import org.hito.audit.AuditLogVerifier.Problem;
 import org.hito.platform.PastMoment;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.annotation.Value;
@@ -33,15 +33,15 @@ import tools.jackson.databind.json.JsonMapper;
 public class Checkpoints {
 
     private final CheckpointFiles files;
-    private final HeadLog log;
-    private final Continuity continuity;
-    private final RememberedCheckpoints remembered;
+    private final StreamHeadLog log;
+    private final ContinuityCheck continuityCheck;
+    private final CheckpointTable remembered;
     private final JdbcTemplate jdbc;
     private final TransactionTemplate transaction;
     private final TransactionTemplate aside;
     private final Clock clock;
-    private final Map<String, Pin> proved = new ConcurrentHashMap<>();
-    private volatile List<TrailAlarm> alarms = List.of();
+    private final Map<String, StreamHead> proved = new ConcurrentHashMap<>();
+    private volatile List<AuditLogAlarm> alarms = List.of();
     private volatile List<Signer> signers = List.of();
     private volatile @Nullable Instant looked;
     private volatile boolean running;
@@ -49,16 +49,16 @@ public class Checkpoints {
 
     Checkpoints(
             @Value("${hito.data-dir:./data}") Path data,
-            HeadLog log,
+            StreamHeadLog log,
             JdbcTemplate jdbc,
             TransactionTemplate transaction,
             JsonMapper json,
             Clock clock) {
         this.files = new CheckpointFiles(data, json);
         this.log = log;
-        this.continuity = new Continuity(jdbc, json);
+        this.continuityCheck = new ContinuityCheck(jdbc, json);
         this.jdbc = jdbc;
-        this.remembered = new RememberedCheckpoints(jdbc);
+        this.remembered = new CheckpointTable(jdbc);
         this.transaction = transaction;
         this.aside = new TransactionTemplate(Objects.requireNonNull(transaction.getTransactionManager()));
         aside.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
@@ -77,11 +77,11 @@ public class Checkpoints {
     public record Signer(String publicKey, Instant since, String stream, long seq) {}
 
     /** All alarms raised since the first checkpoint. */
-    public List<TrailAlarm> alarms() {
+    public List<AuditLogAlarm> alarms() {
         return alarms;
     }
 
-    public List<TrailAlarm> alarms(AuditStream stream) {
+    public List<AuditLogAlarm> alarms(AuditStream stream) {
         return alarms.stream().filter(it -> it.stream().equals(stream.name())).toList();
     }
 
@@ -154,39 +154,39 @@ public class Checkpoints {
     }
 
     private long proved(String stream, long seq) {
-        Pins noted = pins();
-        Pin signed = proved.get(stream);
-        if (signed == null || signed.seq() >= seq || !continuity.stands(stream, signed)) {
+        NotedHeads noted = pins();
+        StreamHead signed = proved.get(stream);
+        if (signed == null || signed.seq() >= seq || !continuityCheck.isUnchanged(stream, signed)) {
             signed = lastSigned(stream, seq);
             proved.put(stream, signed);
         }
-        long seen = continuity.lastStanding(stream, noted.of(stream).headMap(seq));
-        return Math.min(Math.max(signed.seq(), seen), continuity.wholeUntil(stream, noted));
+        long seen = continuityCheck.lastUnchanged(stream, noted.of(stream).headMap(seq));
+        return Math.min(Math.max(signed.seq(), seen), continuityCheck.validUntil(stream, noted));
     }
 
     /** Searched only once, because later checkpoints do not list a broken stream and their number keeps growing. */
-    private Pin lastSigned(String stream, long before) {
+    private StreamHead lastSigned(String stream, long before) {
         for (Path file : files.newestFirst()) {
             SignedCheckpoint signed = files.read(file);
-            Pin seen = signed == null ? null : signed.heads().get(stream);
-            if (seen != null && seen.seq() < before && continuity.stands(stream, seen)) {
+            StreamHead seen = signed == null ? null : signed.heads().get(stream);
+            if (seen != null && seen.seq() < before && continuityCheck.isUnchanged(stream, seen)) {
                 return seen;
             }
         }
-        return Pin.START;
+        return StreamHead.START;
     }
 
-    public SeenCheckpoint numbered(long number) {
+    public ExportedCheckpoint numbered(long number) {
         return files.numbered(number).orElseThrow();
     }
 
     /** The latest checkpoints of other instances. */
-    public List<SeenCheckpoint> ofOthers() {
+    public List<ExportedCheckpoint> ofOthers() {
         return remembered.ofOthers(files.publicKey()).stream().map(files::seen).toList();
     }
 
     /** Finds a checkpoint by the number and hash that signed minutes print. Empty if another instance made it. */
-    public Optional<SeenCheckpoint> find(long number, String hash) {
+    public Optional<ExportedCheckpoint> find(long number, String hash) {
         return files.numbered(number).filter(it -> it.hash().equals(hash));
     }
 
@@ -206,11 +206,11 @@ public class Checkpoints {
      *
      * @param whole streams that are valid again: their alarms are resolved, and they are signed again
      */
-    Checkpoint make(List<TrailAlarm> found, Set<String> whole) {
+    Checkpoint make(List<AuditLogAlarm> found, Set<String> whole) {
         return make(found, whole, null);
     }
 
-    private Checkpoint make(List<TrailAlarm> found, Set<String> whole, @Nullable String named) {
+    private Checkpoint make(List<AuditLogAlarm> found, Set<String> whole, @Nullable String named) {
         return now(() -> Objects.requireNonNull(transaction.execute(status -> next(found, whole, named))));
     }
 
@@ -220,91 +220,91 @@ public class Checkpoints {
     }
 
     /** Reserves the numbers up to this one, which belong to checkpoints stored elsewhere. */
-    synchronized void goOnAfter(long number) {
+    synchronized void reserveUpTo(long number) {
         taken = number;
     }
 
-    private synchronized Checkpoint next(List<TrailAlarm> found, Set<String> whole, @Nullable String named) {
-        List<Path> covered = log.turn();
+    private synchronized Checkpoint next(List<AuditLogAlarm> found, Set<String> whole, @Nullable String named) {
+        List<Path> covered = log.rotate();
         Reading reading = files.read();
         Set<Flaw> flaws = remembered.flaws(reading, taken);
         LastCheckpoints run = reading.run();
         // after a flaw nothing is trusted: every stream is verified from its first entry and listed again
         LastCheckpoints known = run != null && run.last().checked() && flaws.isEmpty() ? run : null;
-        Pins pins = pins(reading);
-        Appended appended = new Appended(jdbc, reading);
-        Map<String, Pin> heads = continuity.heads();
+        NotedHeads notedHeads = pins(reading);
+        CommitsSinceCheckpoint commitsSinceCheckpoint = new CommitsSinceCheckpoint(jdbc, reading);
+        Map<String, StreamHead> heads = continuityCheck.heads();
         Instant now = clock.instant();
 
-        List<TrailAlarm> all =
+        List<AuditLogAlarm> all =
                 new ArrayList<>(run == null ? List.of() : run.last().alarms());
         all.replaceAll(it -> it.noted() && it.stands() && whole.contains(it.stream()) ? it.mended(now) : it);
-        all.replaceAll(it -> putBack(it) ? it.mended(now) : it);
+        all.replaceAll(it -> isRestored(it) ? it.mended(now) : it);
         flaws.stream()
                 .flatMap(it -> it == Flaw.CHECKPOINT_CHANGED
                         ? reading.changed().stream().map(number -> new Problem(number, it))
                         : Stream.of(new Problem(0, it)))
-                .forEach(it -> add(all, TrailAlarm.found(TrailAlarm.CHECKPOINTS, it, now)));
+                .forEach(it -> add(all, AuditLogAlarm.found(AuditLogAlarm.CHECKPOINTS, it, now)));
         found.forEach(it -> add(all, it));
-        continuity
+        continuityCheck
                 .breaks(
                         known == null ? Map.of() : known.heads(),
-                        pins,
+                        notedHeads,
                         heads,
-                        TrailAlarm.broken(all),
-                        appended.check(),
+                        AuditLogAlarm.broken(all),
+                        commitsSinceCheckpoint.check(),
                         now)
                 .forEach(it -> add(all, it));
-        all.replaceAll(it -> appended.told(
-                it, Math.max(heads.getOrDefault(it.stream(), Pin.START).seq(), pins.last(it.stream()))));
-        heads.keySet().removeAll(TrailAlarm.broken(all));
+        all.replaceAll(it -> commitsSinceCheckpoint.withSignedAfter(
+                it, Math.max(heads.getOrDefault(it.stream(), StreamHead.START).seq(), notedHeads.last(it.stream()))));
+        heads.keySet().removeAll(AuditLogAlarm.broken(all));
 
-        List<Signer> met = appended.signers(now);
-        Checkpoint signed = sign(reading, known, new Standing(now, heads, all, met), named);
+        List<Signer> met = commitsSinceCheckpoint.signers(now);
+        Checkpoint signed = sign(reading, known, new State(now, heads, all, met), named);
         alarms = List.copyOf(all);
         signers = met;
         looked = now;
-        TrailAlarm.broken(all).forEach(it -> log.keep(it, continuity.toKeep(it, pins.of(it))));
+        AuditLogAlarm.broken(all).forEach(it -> log.keep(it, continuityCheck.toKeep(it, notedHeads.of(it))));
         log.drop(covered);
         return signed;
     }
 
     /** The state to sign. */
-    private record Standing(Instant at, Map<String, Pin> heads, List<TrailAlarm> alarms, List<Signer> signers) {}
+    private record State(Instant at, Map<String, StreamHead> heads, List<AuditLogAlarm> alarms, List<Signer> signers) {}
 
     /** What was appended since the last checkpoint. */
-    Appended appended() {
-        return new Appended(jdbc, files.read());
+    CommitsSinceCheckpoint appended() {
+        return new CommitsSinceCheckpoint(jdbc, files.read());
     }
 
     /**
      * Lists only the streams that changed, and all streams only occasionally, so that storage grows with activity and not
      * with the number of streams.
      */
-    private Checkpoint sign(Reading reading, @Nullable LastCheckpoints known, Standing now, @Nullable String named) {
+    private Checkpoint sign(Reading reading, @Nullable LastCheckpoints known, State now, @Nullable String named) {
         if (known == null) {
             return write(reading, now, null, now.heads);
         }
-        Map<String, Pin> listed = known.moved(now.heads);
-        Pin asked = named == null ? null : now.heads.get(named);
+        Map<String, StreamHead> listed = known.moved(now.heads);
+        StreamHead asked = named == null ? null : now.heads.get(named);
         if (named != null && asked != null && !names(known.last(), named, asked)) {
             listed.put(named, asked);
         }
-        if (listed.isEmpty() && known.last().says(now.alarms, now.signers, running)) {
+        if (listed.isEmpty() && known.last().hasSameState(now.alarms, now.signers, running)) {
             return known.last().told();
         }
         return known.listAllNext(listed.size(), now.heads.size())
                 ? write(reading, now, null, now.heads)
-                : write(reading, now, known.last().whole(), listed);
+                : write(reading, now, known.last().lastFullNumber(), listed);
     }
 
-    private boolean names(SignedCheckpoint last, String stream, Pin head) {
+    private boolean names(SignedCheckpoint last, String stream, StreamHead head) {
         return files.numbered(last.number())
                 .filter(it -> head.equals(it.heads().get(stream)))
                 .isPresent();
     }
 
-    private Checkpoint write(Reading reading, Standing now, @Nullable Long whole, Map<String, Pin> listed) {
+    private Checkpoint write(Reading reading, State now, @Nullable Long whole, Map<String, StreamHead> listed) {
         LastCheckpoints run = reading.run();
         long next = Math.max(taken, Math.max(reading.last(), remembered.last())) + 1;
         String previous = run == null ? "" : run.last().hash();
@@ -316,18 +316,18 @@ public class Checkpoints {
     }
 
     /** All heads noted outside the database that no later checkpoint proves yet. */
-    synchronized Pins pins() {
+    synchronized NotedHeads pins() {
         return pins(files.read());
     }
 
     /** The same, after reading all underlying files again. A damaged file raises an alarm. */
-    Pins pinsReadAnew() {
+    NotedHeads pinsReadAnew() {
         Instant now = clock.instant();
-        List<TrailAlarm> changed = files.changed().stream()
-                .map(it -> TrailAlarm.found(TrailAlarm.CHECKPOINTS, new Problem(it, Flaw.CHECKPOINT_CHANGED), now))
+        List<AuditLogAlarm> changed = files.changed().stream()
+                .map(it -> AuditLogAlarm.found(AuditLogAlarm.CHECKPOINTS, new Problem(it, Flaw.CHECKPOINT_CHANGED), now))
                 .toList();
         if (!files.readAnew().flaws().isEmpty()
-                || alarms.stream().anyMatch(this::putBack)
+                || alarms.stream().anyMatch(this::isRestored)
                 || changed.stream().anyMatch(it -> alarms.stream().noneMatch(it::same))) {
             make(changed, Set.of());
         }
@@ -335,20 +335,20 @@ public class Checkpoints {
     }
 
     /** Whether a changed checkpoint has been restored. A valid signature proves this, because only Hito has the key. */
-    private boolean putBack(TrailAlarm alarm) {
+    private boolean isRestored(AuditLogAlarm alarm) {
         return alarm.stands()
                 && alarm.flaw() == Flaw.CHECKPOINT_CHANGED
                 && alarm.seq() > 0
-                && files.stands(alarm.seq());
+                && files.isIntact(alarm.seq());
     }
 
-    private Pins pins(Reading reading) {
-        Pins pins = reading.pins();
-        log.read(pins);
-        return pins;
+    private NotedHeads pins(Reading reading) {
+        NotedHeads notedHeads = reading.pins();
+        log.read(notedHeads);
+        return notedHeads;
     }
 
-    private static void add(List<TrailAlarm> all, TrailAlarm found) {
+    private static void add(List<AuditLogAlarm> all, AuditLogAlarm found) {
         if (all.stream().noneMatch(found::same)) {
             all.add(found);
         }

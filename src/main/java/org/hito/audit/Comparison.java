@@ -221,7 +221,7 @@ public record Comparison(
 
         /** Skips a value from which a name was erased: the mark in the entry may differ from that in the table. */
         static @Nullable Object unlessErased(String event, @Nullable Object value) {
-            return ErasedWords.areMarkedIn(value) ? UNTOLD : value;
+            return ErasureTerms.areMarkedIn(value) ? UNTOLD : value;
         }
     }
 

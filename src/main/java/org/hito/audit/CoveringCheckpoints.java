@@ -29,7 +29,7 @@ final class CoveringCheckpoints {
     private final List<Path> all;
 
     private final String key;
-    private final Map<Integer, Found> read = new HashMap<>();
+    private final Map<Integer, Coverage> read = new HashMap<>();
 
     /** @param wanted number of the last entry by stream */
     CoveringCheckpoints(CheckpointFiles files, Map<String, Long> wanted) {
@@ -45,7 +45,7 @@ final class CoveringCheckpoints {
      * @param saw the wanted streams that it covers far enough
      * @param broken the streams that it marks as broken and does not list
      */
-    private record Found(long whole, String key, Set<String> saw, Set<String> broken) {}
+    private record Coverage(long whole, String key, Set<String> saw, Set<String> broken) {}
 
     /** In ascending order. For many streams, or if one is never listed, returns the last full checkpoint and those after it. */
     List<Long> numbers() {
@@ -55,7 +55,7 @@ final class CoveringCheckpoints {
                     .map(it -> CheckpointFiles.number(all.get(it)))
                     .toList();
         }
-        return all.subList(whole(all.size() - 1), all.size()).stream()
+        return all.subList(lastFull(all.size() - 1), all.size()).stream()
                 .map(CheckpointFiles::number)
                 .toList();
     }
@@ -66,8 +66,8 @@ final class CoveringCheckpoints {
         Set<Integer> places = new TreeSet<>();
         Set<String> open = new HashSet<>(wanted.keySet());
         do {
-            int enough = firstFrom(ours, it -> listsAll(whole(it), open));
-            int last = lastToAppear(open, enough > ours ? whole(enough - 1) : ours, enough);
+            int enough = firstFrom(ours, it -> listsAll(lastFull(it), open));
+            int last = lastToAppear(open, enough > ours ? lastFull(enough - 1) : ours, enough);
             if (last < 0) {
                 return null;
             }
@@ -78,8 +78,8 @@ final class CoveringCheckpoints {
     }
 
     private boolean listsAll(int whole, Set<String> streams) {
-        Found found = found(whole);
-        return streams.stream().allMatch(it -> found.saw.contains(it) || found.broken.contains(it));
+        Coverage coverage = found(whole);
+        return streams.stream().allMatch(it -> coverage.saw.contains(it) || coverage.broken.contains(it));
     }
 
     /** The index of the checkpoint by which all streams have been listed, or -1. */
@@ -113,7 +113,7 @@ final class CoveringCheckpoints {
     }
 
     /** The index of the last full checkpoint at or before this one. */
-    private int whole(int place) {
+    private int lastFull(int place) {
         long number = found(place).whole;
         int whole = place;
         while (whole > 0 && CheckpointFiles.number(all.get(whole)) > number) {
@@ -122,8 +122,8 @@ final class CoveringCheckpoints {
         return whole;
     }
 
-    private Found found(int place) {
-        Found known = read.get(place);
+    private Coverage found(int place) {
+        Coverage known = read.get(place);
         if (known == null) {
             SignedCheckpoint signed = files.read(all.get(place));
             known = signed == null ? changed(place) : found(signed);
@@ -132,18 +132,18 @@ final class CoveringCheckpoints {
         return known;
     }
 
-    private Found found(SignedCheckpoint signed) {
+    private Coverage found(SignedCheckpoint signed) {
         Set<String> saw = wanted.entrySet().stream()
                 .filter(it -> signed.last(it.getKey()) >= Math.max(1, it.getValue()))
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
-        return new Found(signed.whole(), signed.publicKey(), saw, TrailAlarm.broken(signed.alarms()));
+        return new Coverage(signed.lastFullNumber(), signed.publicKey(), saw, AuditLogAlarm.broken(signed.alarms()));
     }
 
     /** A tampered checkpoint covers nothing, and takes its other values from its predecessor. */
-    private Found changed(int place) {
+    private Coverage changed(int place) {
         return place == 0
-                ? new Found(0, "", Set.of(), Set.of())
-                : new Found(found(place - 1).whole, found(place - 1).key, Set.of(), Set.of());
+                ? new Coverage(0, "", Set.of(), Set.of())
+                : new Coverage(found(place - 1).whole, found(place - 1).key, Set.of(), Set.of());
     }
 }

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import org.hito.audit.History.Place;
-import org.hito.audit.TrailVerifier.Flaw;
+import org.hito.audit.History.EntryRef;
+import org.hito.audit.AuditLogVerifier.Flaw;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.stereotype.Component;
@@ -19,7 +19,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Checks whether individual audit entries are unchanged, by the same rules as the full verification, so that pages agree
- * with it. Only {@link TrailVerifier} checks the links between entries.
+ * with it. Only {@link AuditLogVerifier} checks the links between entries.
  */
 @Component
 public class EntryCheck {
@@ -39,11 +39,11 @@ public class EntryCheck {
     }
 
     /** Returns the flaw of each changed entry. Intact entries are omitted. */
-    public Map<Place, Flaw> flaws(Collection<Place> places) {
+    public Map<EntryRef, Flaw> flaws(Collection<EntryRef> places) {
         if (places.isEmpty()) {
             return Map.of();
         }
-        Map<Place, Flaw> flaws = new HashMap<>();
+        Map<EntryRef, Flaw> flaws = new HashMap<>();
         Map<String, ValueCheck> values = new TreeMap<>();
         jdbc.query(
                 ROWS
@@ -51,28 +51,28 @@ public class EntryCheck {
                 row -> {
                     Flaw flaw = flaw(row, values.computeIfAbsent(row.getString("stream"), it -> new ValueCheck()));
                     if (flaw != null) {
-                        flaws.put(new Place(row.getString("stream"), row.getLong("seq")), flaw);
+                        flaws.put(new EntryRef(row.getString("stream"), row.getLong("seq")), flaw);
                     }
                 },
-                places.stream().map(Place::stream).toArray(String[]::new),
-                places.stream().map(Place::seq).toArray(Long[]::new));
-        Set<Place> asked = new HashSet<>(places);
+                places.stream().map(EntryRef::stream).toArray(String[]::new),
+                places.stream().map(EntryRef::seq).toArray(Long[]::new));
+        Set<EntryRef> asked = new HashSet<>(places);
         values.forEach((stream, check) -> unexplained(stream, check).stream()
-                .map(it -> new Place(stream, it))
+                .map(it -> new EntryRef(stream, it))
                 .filter(asked::contains)
                 .forEach(it -> flaws.putIfAbsent(it, Flaw.VALUE_MISSING)));
         return flaws;
     }
 
     /** The numbers of the later entries that record which values of this one were erased, and why. */
-    public List<Long> erasures(Place place) {
+    public List<Long> erasures(EntryRef entryRef) {
         boolean whole = jdbc
                 .query(
                         ROWS + " WHERE e.stream = ? AND e.seq = ? AND v.data IS NOT NULL",
-                        (row, n) -> ValueCheck.whole(
+                        (row, n) -> ValueCheck.hasNoErasure(
                                 EntryRow.of(row, json).leaf(), row.getBytes("salt"), row.getString("data")),
-                        place.stream(),
-                        place.seq())
+                        entryRef.stream(),
+                        entryRef.seq())
                 .stream()
                 .allMatch(it -> it);
         return whole
@@ -83,10 +83,10 @@ public class EntryCheck {
                         WHERE e.stream = ? AND e.seq > ? AND e.event = ? AND audit_readable(v.data) ->> 'entry' = ? ORDER BY e.seq
                         """,
                         Long.class,
-                        place.stream(),
-                        place.seq(),
+                        entryRef.stream(),
+                        entryRef.seq(),
                         ValueCheck.ERASED,
-                        String.valueOf(place.seq()));
+                        String.valueOf(entryRef.seq()));
     }
 
     private @Nullable Flaw flaw(ResultSet row, ValueCheck values) throws SQLException {

@@ -5,7 +5,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import org.hito.audit.TrailVerifier.Flaw;
+import org.hito.audit.AuditLogVerifier.Flaw;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -22,7 +22,7 @@ record EntryRow(long seq, JsonNode leaf, List<Flaw> flaws) {
         String words = row.getString("leaf");
         JsonNode leaf = parsed(words, json);
         List<Flaw> flaws = new ArrayList<>();
-        if (!Arrays.equals(Chain.link(row.getBytes("prev"), words), row.getBytes("hash"))) {
+        if (!Arrays.equals(HashChain.link(row.getBytes("prev"), words), row.getBytes("hash"))) {
             flaws.add(Flaw.HASH_DIFFERS);
         }
         if (!columnsFit(row, leaf)) {

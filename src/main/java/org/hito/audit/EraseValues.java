@@ -34,29 +34,29 @@ public class EraseValues {
     private static final Set<String> ACCOUNT = Set.of("username", "name");
 
     private final JdbcTemplate jdbc;
-    private final ChainedTrail trail;
+    private final ChainedAuditLog auditLog;
     private final JsonMapper json;
 
-    EraseValues(JdbcTemplate jdbc, ChainedTrail trail, JsonMapper json) {
+    EraseValues(JdbcTemplate jdbc, ChainedAuditLog auditLog, JsonMapper json) {
         this.jdbc = jdbc;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.json = json.rebuild()
                 .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
                 .build();
     }
 
     /** @param fields the names of the values that contain the personal data */
-    public record Found(String stream, long seq, Instant at, String event, List<String> fields) {}
+    public record Occurrence(String stream, long seq, Instant at, String event, List<String> fields) {}
 
     /** An entry before and after the erasure. */
     private record Change(
-            Found found, boolean apart, byte[] salt, Map<String, String> before, Map<String, String> after) {
+            Occurrence found, boolean apart, byte[] salt, Map<String, String> before, Map<String, String> after) {
 
         /**
          * The values that the erasure entry records. If the values share one commitment, all are repeated, because the
          * others could no longer be proved otherwise.
          */
-        Map<String, String> told() {
+        Map<String, String> loggedValues() {
             return apart
                     ? after.entrySet().stream()
                             .filter(it -> found.fields.contains(it.getKey()))
@@ -70,7 +70,7 @@ public class EraseValues {
 
         String data() {
             return after.entrySet().stream()
-                    .map(it -> Chain.canonicalValue(it.getKey()) + ":" + it.getValue())
+                    .map(it -> HashChain.canonicalValue(it.getKey()) + ":" + it.getValue())
                     .collect(Collectors.joining(",", "{", "}"));
         }
     }
@@ -85,7 +85,7 @@ public class EraseValues {
     }
 
     /** @param staying events whose entries stay unchanged, except for the voter's name */
-    public List<Found> find(ErasedWords words, List<String> staying) {
+    public List<Occurrence> find(ErasureTerms words, List<String> staying) {
         return changes(words, staying).stream().map(Change::found).toList();
     }
 
@@ -94,19 +94,19 @@ public class EraseValues {
      * @return the entries from which something was erased
      */
     @Transactional(propagation = Propagation.MANDATORY)
-    public List<Found> erase(ErasedWords words, List<String> staying, Map<String, String> why) {
+    public List<Occurrence> erase(ErasureTerms words, List<String> staying, Map<String, String> why) {
         jdbc.query("SELECT pg_advisory_xact_lock(hashtext('audit.erase'))", row -> {});
         List<Change> changes = changes(words, staying);
         for (Change change : changes) {
-            TrailEntry entry = TrailEntry.of(new AuditStream(change.found.stream), ValueCheck.ERASED)
+            AuditEntry entry = AuditEntry.of(new AuditStream(change.found.stream), ValueCheck.ERASED)
                     .with("entry", change.found.seq)
-                    .with(ValueCheck.VALUES, parsed(change.told()));
+                    .with(ValueCheck.VALUES, parsed(change.loggedValues()));
             for (Map.Entry<String, String> one : why.entrySet()) {
                 entry = entry.with(one.getKey(), one.getValue());
             }
-            trail.record(entry);
+            auditLog.record(entry);
         }
-        trail.write();
+        auditLog.write();
         jdbc.query(
                 "SELECT audit_erase(?, ?, ?, ?)",
                 row -> {},
@@ -117,8 +117,8 @@ public class EraseValues {
         return changes.stream().map(Change::found).toList();
     }
 
-    private List<Change> changes(ErasedWords words, List<String> staying) {
-        String[] likely = words.likely();
+    private List<Change> changes(ErasureTerms words, List<String> staying) {
+        String[] likely = words.likePatterns();
         return likely.length == 0
                 ? List.of()
                 : jdbc
@@ -137,7 +137,7 @@ public class EraseValues {
                         .toList();
     }
 
-    private Change change(ResultSet row, ErasedWords words) throws SQLException {
+    private Change change(ResultSet row, ErasureTerms words) throws SQLException {
         Map<String, String> before = JsonMembers.of(row.getString("data"));
         Map<String, String> after = new LinkedHashMap<>();
         List<String> fields = new ArrayList<>();
@@ -149,13 +149,13 @@ public class EraseValues {
             Object rest = stays && !name.equals(CALLED) ? read : words.without(read);
             rest = own && ACCOUNT.contains(name) ? words.withoutUsername(rest) : rest;
             boolean same = Objects.equals(read, rest);
-            after.put(name, same ? value : Chain.canonicalValue(rest));
+            after.put(name, same ? value : HashChain.canonicalValue(rest));
             if (!same) {
                 fields.add(name);
             }
         });
         return new Change(
-                new Found(
+                new Occurrence(
                         row.getString("stream"),
                         row.getLong("seq"),
                         row.getTimestamp("at").toInstant(),

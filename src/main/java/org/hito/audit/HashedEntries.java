@@ -40,7 +40,7 @@ public class HashedEntries {
                     : new Hashed(
                             entry,
                             leaf,
-                            apart ? SaltedValues.told(salt) : HexFormat.of().formatHex(salt),
+                            apart ? SaltedValues.toHex(salt) : HexFormat.of().formatHex(salt),
                             data);
         }
     }

@@ -114,20 +114,20 @@ public class History {
     }
 
     /** The location of an entry: its stream and number. */
-    public record Place(String stream, long seq) {}
+    public record EntryRef(String stream, long seq) {}
 
     /** Loads entries of any streams by location. Missing ones are omitted. */
-    public Map<Place, HistoryEntry> at(Collection<Place> places) {
+    public Map<EntryRef, HistoryEntry> at(Collection<EntryRef> places) {
         return jdbc
                 .sql(
                         ENTRIES
                                 + " WHERE (e.stream, e.seq) IN (SELECT * FROM unnest(CAST(:streams AS text[]), CAST(:seqs AS bigint[])))")
-                .param("streams", places.stream().map(Place::stream).toArray(String[]::new))
-                .param("seqs", places.stream().map(Place::seq).toArray(Long[]::new))
+                .param("streams", places.stream().map(EntryRef::stream).toArray(String[]::new))
+                .param("seqs", places.stream().map(EntryRef::seq).toArray(Long[]::new))
                 .query((row, n) -> entry(row))
                 .list()
                 .stream()
-                .collect(Collectors.toMap(it -> new Place(it.stream(), it.seq()), it -> it));
+                .collect(Collectors.toMap(it -> new EntryRef(it.stream(), it.seq()), it -> it));
     }
 
     /** The first entry of an event that has this value, unless it has been erased. */

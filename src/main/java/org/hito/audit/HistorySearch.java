@@ -12,9 +12,9 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.audit.History.Place;
-import org.hito.audit.search.EntryWords;
-import org.hito.audit.search.WordFinder;
+import org.hito.audit.History.EntryRef;
+import org.hito.audit.search.AuditSearchIndex;
+import org.hito.audit.search.AuditSearchQueryBuilder;
 import org.hito.platform.Cursor;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
@@ -40,10 +40,10 @@ public class HistorySearch {
      * @param things the people, bodies, initiatives and projects whose name contains it
      * @param places the entries that have it outside their data, as a hash
      */
-    public record Word(
-            List<String> patterns, @Nullable String exactly, Set<String> events, Set<UUID> things, List<Place> places) {
+    public record Term(
+            List<String> patterns, @Nullable String exactly, Set<String> events, Set<UUID> things, List<EntryRef> places) {
 
-        public Word(List<String> patterns, Set<String> events, Set<UUID> things) {
+        public Term(List<String> patterns, Set<String> events, Set<UUID> things) {
             this(patterns, null, events, things, List.of());
         }
     }
@@ -57,8 +57,8 @@ public class HistorySearch {
      * @param without events to exclude
      * @param until the end, exclusive
      */
-    public record Sought(
-            List<Word> words,
+    public record Criteria(
+            List<Term> words,
             @Nullable String things,
             @Nullable Set<UUID> people,
             Collection<String> kinds,
@@ -67,51 +67,51 @@ public class HistorySearch {
             @Nullable Instant until) {}
 
     private final JdbcClient jdbc;
-    private final EntryWords words;
+    private final AuditSearchIndex words;
     private final History history;
 
-    HistorySearch(JdbcClient jdbc, EntryWords words, History history) {
+    HistorySearch(JdbcClient jdbc, AuditSearchIndex words, History history) {
         this.jdbc = jdbc;
         this.words = words;
         this.history = history;
     }
 
-    public PageOf<HistoryEntry> page(Sought sought, @Nullable String after, int limit) {
+    public PageOf<HistoryEntry> page(Criteria criteria, @Nullable String after, int limit) {
         // only the first page updates the index: later pages are older, and an export has many of them
         if (after == null) {
-            words.takeUp();
+            words.indexNewEntries();
         }
-        WordFinder finder = new WordFinder();
-        bound(finder, sought, Cursor.parse(after, 3));
-        if (sought.things() != null) {
-            finder.aboutOneOf(sought.things());
+        AuditSearchQueryBuilder finder = new AuditSearchQueryBuilder();
+        bound(finder, criteria, Cursor.parse(after, 3));
+        if (criteria.things() != null) {
+            finder.aboutOneOf(criteria.things());
         }
-        if (sought.people() != null) {
-            finder.about(sought.people(), List.of());
+        if (criteria.people() != null) {
+            finder.about(criteria.people(), List.of());
         }
-        finder.ofKinds(sought.kinds());
-        sought.words().forEach(it -> having(finder, it));
-        List<Place> places = finder.newest(jdbc, limit + 1).stream()
-                .map(it -> new Place(it.stream(), it.seq()))
+        finder.ofKinds(criteria.kinds());
+        criteria.words().forEach(it -> having(finder, it));
+        List<EntryRef> places = finder.newest(jdbc, limit + 1).stream()
+                .map(it -> new EntryRef(it.stream(), it.seq()))
                 .toList();
-        Map<Place, HistoryEntry> entries = history.at(places);
+        Map<EntryRef, HistoryEntry> entries = history.at(places);
         return PageOf.cut(
                 places.stream().map(entries::get).filter(Objects::nonNull).toList(),
                 limit,
                 it -> Cursor.of(it.at(), it.stream(), it.seq()));
     }
 
-    private static void bound(WordFinder finder, Sought sought, @Nullable Cursor cursor) {
+    private static void bound(AuditSearchQueryBuilder finder, Criteria criteria, @Nullable Cursor cursor) {
         // a search for a hash returns its entry even if that event is excluded
         finder.within(Stream.concat(
-                        Stream.of(without(finder, sought.without())),
-                        sought.words().stream().flatMap(it -> at(finder, it.places())))
+                        Stream.of(without(finder, criteria.without())),
+                        criteria.words().stream().flatMap(it -> at(finder, it.places())))
                 .collect(Collectors.joining(" OR ")));
-        if (sought.from() != null) {
-            finder.within("w.at >= " + finder.value(Timestamp.from(sought.from())));
+        if (criteria.from() != null) {
+            finder.within("w.at >= " + finder.value(Timestamp.from(criteria.from())));
         }
-        if (sought.until() != null) {
-            finder.within("w.at < " + finder.value(Timestamp.from(sought.until())));
+        if (criteria.until() != null) {
+            finder.within("w.at < " + finder.value(Timestamp.from(criteria.until())));
         }
         if (cursor != null) {
             finder.within("w.at <= %1$s AND (w.at < %1$s OR w.stream > %2$s OR w.stream = %2$s AND w.seq < %3$s)"
@@ -123,26 +123,26 @@ public class HistorySearch {
     }
 
     /** The read event is excluded by a literal, so that PostgreSQL uses the partial index without reads. */
-    private static String without(WordFinder finder, Collection<String> events) {
+    private static String without(AuditSearchQueryBuilder finder, Collection<String> events) {
         return (events.contains(READ) ? "w.event <> '" + READ + "' AND " : "") + "w.event <> ALL ("
                 + finder.texts(events) + ")";
     }
 
     /** A term matches an entry's data or description, or the name of its acting user, its subject or its stream. */
-    private static void having(WordFinder finder, Word word) {
-        List<String> otherwise = new ArrayList<>(at(finder, word.places()).toList());
-        otherwise.add("w.words LIKE ANY (" + finder.texts(word.patterns()) + ")");
-        if (word.exactly() != null) {
+    private static void having(AuditSearchQueryBuilder finder, Term term) {
+        List<String> otherwise = new ArrayList<>(at(finder, term.places()).toList());
+        otherwise.add("w.words LIKE ANY (" + finder.texts(term.patterns()) + ")");
+        if (term.exactly() != null) {
             otherwise.add("w.words ~ %s AND w.words ~ %s"
                     .formatted(
-                            finder.value(AROUND.matcher(word.exactly()).replaceAll("")), finder.value(word.exactly())));
+                            finder.value(AROUND.matcher(term.exactly()).replaceAll("")), finder.value(term.exactly())));
         }
         finder.about(
-                Stream.concat(word.events().stream(), word.things().stream()).toList(), otherwise);
+                Stream.concat(term.events().stream(), term.things().stream()).toList(), otherwise);
     }
 
     /** One indexable condition per location. */
-    private static Stream<String> at(WordFinder finder, List<Place> places) {
+    private static Stream<String> at(AuditSearchQueryBuilder finder, List<EntryRef> places) {
         return places.stream()
                 .map(it -> "w.stream = " + finder.value(it.stream()) + " AND w.seq = " + finder.value(it.seq()));
     }
@@ -152,7 +152,7 @@ public class HistorySearch {
      *
      * @param beginning the start of the hash, in hex: ten characters or more
      */
-    public List<Place> withFingerprint(String beginning) {
+    public List<EntryRef> withFingerprint(String beginning) {
         return jdbc.sql(
                         """
                         SELECT e.stream, e.seq FROM (SELECT * FROM audit_entry
@@ -162,7 +162,7 @@ public class HistorySearch {
                         """)
                 .param("beginning", beginning)
                 .param("limit", PageLimit.MAX)
-                .query((row, n) -> new Place(row.getString(1), row.getLong(2)))
+                .query((row, n) -> new EntryRef(row.getString(1), row.getLong(2)))
                 .list();
     }
 }

@@ -53,7 +53,7 @@ final class JsonMembers {
     }
 
     /** Whether the JSON consists of exactly these members, each once and with nothing else. */
-    static boolean are(Map<String, String> members, String json) {
+    static boolean matchExactly(Map<String, String> members, String json) {
         StringBuilder written = new StringBuilder(json.length()).append('{');
         members.forEach((name, value) -> written.append(written.length() > 1 ? "," : "")
                 .append(quoted(name))
@@ -65,6 +65,6 @@ final class JsonMembers {
     private static String quoted(String name) {
         return name.chars().allMatch(it -> it >= ' ' && it != '"' && it != '\\')
                 ? '"' + name + '"'
-                : Chain.canonicalValue(name);
+                : HashChain.canonicalValue(name);
     }
 }

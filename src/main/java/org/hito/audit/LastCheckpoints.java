@@ -17,19 +17,19 @@ import org.jspecify.annotations.Nullable;
  * @param listed the number of heads in the incremental checkpoints, plus one for each checkpoint
  * @param count the number of checkpoints, including the full one
  */
-record LastCheckpoints(SignedCheckpoint last, Map<String, Pin> heads, int listed, int count) {
+record LastCheckpoints(SignedCheckpoint last, Map<String, StreamHead> heads, int listed, int count) {
 
     /** @param later oldest first, each following the one before */
     static LastCheckpoints of(@Nullable LastCheckpoints before, Collection<SignedCheckpoint> later) {
         if (before != null && later.isEmpty()) {
             return before;
         }
-        Map<String, Pin> heads = new TreeMap<>(before == null ? Map.of() : before.heads);
+        Map<String, StreamHead> heads = new TreeMap<>(before == null ? Map.of() : before.heads);
         SignedCheckpoint last = null;
         int listed = before == null ? 0 : before.listed;
         int count = before == null ? 0 : before.count;
         for (SignedCheckpoint it : later) {
-            Map<String, Pin> moved = it.heads();
+            Map<String, StreamHead> moved = it.heads();
             if (it.listsAll()) {
                 heads.clear();
                 listed = 0;
@@ -38,7 +38,7 @@ record LastCheckpoints(SignedCheckpoint last, Map<String, Pin> heads, int listed
                 listed += moved.size() + 1;
             }
             heads.putAll(moved);
-            heads.keySet().removeAll(TrailAlarm.broken(it.alarms()));
+            heads.keySet().removeAll(AuditLogAlarm.broken(it.alarms()));
             count++;
             last = it;
         }
@@ -54,12 +54,12 @@ record LastCheckpoints(SignedCheckpoint last, Map<String, Pin> heads, int listed
     boolean endsWith(SignedCheckpoint found, List<Path> files) {
         return found.hash().equals(last.hash())
                 && files.size() >= count
-                && CheckpointFiles.number(files.get(count - 1)) == last.whole();
+                && CheckpointFiles.number(files.get(count - 1)) == last.lastFullNumber();
     }
 
     /** The streams whose head has changed, or that are being signed again. */
-    Map<String, Pin> moved(Map<String, Pin> now) {
-        Map<String, Pin> moved = new TreeMap<>(now);
+    Map<String, StreamHead> moved(Map<String, StreamHead> now) {
+        Map<String, StreamHead> moved = new TreeMap<>(now);
         moved.entrySet().removeIf(it -> it.getValue().equals(heads.get(it.getKey())));
         return moved;
     }
@@ -74,6 +74,6 @@ record LastCheckpoints(SignedCheckpoint last, Map<String, Pin> heads, int listed
 
     boolean reach(Map<String, Long> wanted) {
         return wanted.entrySet().stream()
-                .allMatch(it -> heads.getOrDefault(it.getKey(), Pin.START).seq() >= it.getValue());
+                .allMatch(it -> heads.getOrDefault(it.getKey(), StreamHead.START).seq() >= it.getValue());
     }
 }

@@ -28,12 +28,12 @@ public class MessageHold implements SmartInitializingSingleton {
     private static final Logger LOG = LoggerFactory.getLogger(MessageHold.class);
 
     private final JdbcClient jdbc;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private volatile boolean held = true;
 
-    MessageHold(JdbcClient jdbc, Trail trail) {
+    MessageHold(JdbcClient jdbc, AuditLog auditLog) {
         this.jdbc = jdbc;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     /**
@@ -41,8 +41,8 @@ public class MessageHold implements SmartInitializingSingleton {
      *
      * @param person the operating system's user
      */
-    public static TrailEntry entry(boolean live, String person) {
-        return TrailEntry.of(AuditStream.SYSTEM, live ? WENT_LIVE : HELD).with("person", person);
+    public static AuditEntry entry(boolean live, String person) {
+        return AuditEntry.of(AuditStream.SYSTEM, live ? WENT_LIVE : HELD).with("person", person);
     }
 
     /** Needs no database connection. */
@@ -57,7 +57,7 @@ public class MessageHold implements SmartInitializingSingleton {
 
     /** Ends the hold when the current transaction commits. Other instances follow within seconds. */
     public void release() {
-        trail.record(TrailEntry.of(AuditStream.SYSTEM, WENT_LIVE));
+        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, WENT_LIVE));
         TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
             @Override
             public void afterCommit() {

@@ -52,13 +52,13 @@ public class RecordAlarms {
     /** An entry that was hidden from the search has an alarm of its own. */
     private static final String SEARCH = "search";
 
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final JdbcClient jdbc;
     private final JsonMapper json;
     private final TransactionTemplate transaction;
 
-    RecordAlarms(Trail trail, JdbcClient jdbc, JsonMapper json, PlatformTransactionManager transactions) {
-        this.trail = trail;
+    RecordAlarms(AuditLog auditLog, JdbcClient jdbc, JsonMapper json, PlatformTransactionManager transactions) {
+        this.auditLog = auditLog;
         this.jdbc = jdbc;
         this.json = json;
         // the check that finds a difference may be read-only, or be rolled back
@@ -141,13 +141,13 @@ public class RecordAlarms {
         for (String key : cleared) {
             RecordAlarm alarm = open.remove(key);
             if (alarm != null) {
-                trail.record(entry(RESOLVED, key, alarm.kind(), alarm.stream(), alarm.path()));
+                auditLog.record(entry(RESOLVED, key, alarm.kind(), alarm.stream(), alarm.path()));
             }
         }
         found.entrySet().stream()
                 .filter(it -> !open.containsKey(it.getKey()))
                 .limit(Math.max(0, MAX_OPEN - open.size()))
-                .forEach(it -> trail.record(found(it.getKey(), it.getValue(), day)));
+                .forEach(it -> auditLog.record(found(it.getKey(), it.getValue(), day)));
     }
 
     private Map<String, RecordAlarm> open() {
@@ -167,7 +167,7 @@ public class RecordAlarms {
         return sha256(String.join("|", it.kind(), it.stream(), new TreeMap<>(it.ids()) + "|" + earlier));
     }
 
-    private static TrailEntry found(String key, List<Difference> differences, @Nullable LocalDate day) {
+    private static AuditEntry found(String key, List<Difference> differences, @Nullable LocalDate day) {
         Difference first = differences.get(0);
         return entry(FOUND, key, first.kind(), first.stream(), first.path())
                 .with("recordIds", first.ids())
@@ -194,8 +194,8 @@ public class RecordAlarms {
     }
 
     /** The sentence names the record's page, or its history if the record was deleted. */
-    private static TrailEntry entry(String event, String key, String kind, String stream, @Nullable String page) {
-        return TrailEntry.of(AuditStream.SYSTEM, event)
+    private static AuditEntry entry(String event, String key, String kind, String stream, @Nullable String page) {
+        return AuditEntry.of(AuditStream.SYSTEM, event)
                 .with(KEY, key)
                 .with("recordKind", kind)
                 .with("recordHistory", stream)

@@ -47,7 +47,7 @@ public class RecordCheck {
     private static final UUID LAST = new UUID(-1, -1);
 
     private final Comparison.Source declared;
-    private final ToldRecords told;
+    private final LoggedRecordReader told;
     private final RecordAlarms alarms;
     private final int readWhole;
     private final TransactionTemplate moment;
@@ -73,7 +73,7 @@ public class RecordCheck {
         this.readWhole = readWhole;
         this.declared = declared;
         this.alarms = alarms;
-        this.told = new ToldRecords(jdbc, json);
+        this.told = new LoggedRecordReader(jdbc, json);
         this.moment = new TransactionTemplate(transactions);
         // one snapshot of the tables and the audit log, so that concurrent commits do not appear as differences
         moment.setIsolationLevel(TransactionDefinition.ISOLATION_REPEATABLE_READ);
@@ -110,7 +110,7 @@ public class RecordCheck {
         moment.executeWithoutResult(status ->
                 compare(kinds, told.of(kinds, List.of(history)), it -> it.rows().of(share), found));
         Set<String> names = kinds.stream().map(Comparison::name).collect(Collectors.toSet());
-        remember(it -> it.stream().equals(history) && names.contains(it.kind()), once(found));
+        remember(it -> it.stream().equals(history) && names.contains(it.kind()), withoutDuplicates(found));
     }
 
     /** Compares the records that this page shows, also in an as-of read. Runs one query per kind of record. */
@@ -189,7 +189,7 @@ public class RecordCheck {
         List<Difference> found = new ArrayList<>();
         if (!streams.isEmpty()) {
             List<RecordPairs> pairs = Optional.ofNullable(page)
-                    .flatMap(it -> ToldRecords.idsOn(it, rows))
+                    .flatMap(it -> LoggedRecordReader.idsOn(it, rows))
                     .map(ids -> told.about(kinds, streams, ids, readWhole))
                     .orElseGet(() -> told.of(kinds, streams));
             compare(kinds, pairs.stream().map(meant).toList(), it -> rows.getOrDefault(it, List.of()), found);
@@ -247,7 +247,7 @@ public class RecordCheck {
 
     private List<Difference> differences(List<Comparison> kinds, int most) {
         List<Difference> found = new ArrayList<>();
-        Map<Share, List<String>> shares = shares(told.histories(), most);
+        Map<Share, List<String>> shares = shares(told.streamNames(), most);
         for (int i = 0; i < kinds.size(); i += AT_A_TIME) {
             List<Comparison> some = kinds.subList(i, Math.min(i + AT_A_TIME, kinds.size()));
             if (shares.isEmpty()) {
@@ -256,7 +256,7 @@ public class RecordCheck {
             shares.forEach((share, histories) ->
                     compare(some, told.of(some, histories), it -> it.rows().of(share), found));
         }
-        return once(found);
+        return withoutDuplicates(found);
     }
 
     private static boolean isOfInitiative(String history) {
@@ -287,7 +287,7 @@ public class RecordCheck {
     }
 
     /** Removes duplicates: several comparisons that cover parts of one record all report a change to its identifying text. */
-    private static List<Difference> once(List<Difference> found) {
+    private static List<Difference> withoutDuplicates(List<Difference> found) {
         Set<List<@Nullable Object>> told = new HashSet<>();
         return found.stream()
                 .filter(it -> !it.ids().containsKey(it.field())

@@ -65,7 +65,7 @@ final class RecordPairs {
 
         @Nullable
         String json() {
-            return as == null ? null : Chain.canonicalValue(as);
+            return as == null ? null : HashChain.canonicalValue(as);
         }
     }
 
@@ -80,7 +80,7 @@ final class RecordPairs {
     private static final Side NOTHING = new Side(Map.of(), 0, null);
 
     /** A stored record and its logged values. */
-    private record Beside(Key key, Side told, Side kept) {}
+    private record MatchedSides(Key key, Side told, Side kept) {}
 
     private record Key(String stream, List<@Nullable String> ids) {}
 
@@ -99,12 +99,12 @@ final class RecordPairs {
         this.kind = kind;
     }
 
-    boolean toldBy(String event) {
+    boolean coversEvent(String event) {
         return kind.events().contains(event);
     }
 
     /** Adds an audit entry. Entries must arrive in order. */
-    void told(String stream, long seq, String event, @Nullable String author, Map<String, @Nullable Object> data) {
+    void addEntry(String stream, long seq, String event, @Nullable String author, Map<String, @Nullable Object> data) {
         Optional<Amendment> amendment = kind.amended().read(event, data);
         if (amendment.isPresent()) {
             amend(stream, seq, amendment.get());
@@ -230,7 +230,7 @@ final class RecordPairs {
 
     private boolean had(Side side, String field, Amendment amendment) {
         Object before = amendment.before(field);
-        return !known(field, side)
+        return !isComparable(field, side)
                 || Comparison.UNTOLD.equals(before)
                 || side.value(field).isSame(Value.kept(before));
     }
@@ -290,15 +290,15 @@ final class RecordPairs {
         }
         return value == null || value instanceof String || value instanceof Boolean
                 ? Objects.toString(value, null)
-                : Chain.canonical(value);
+                : HashChain.canonical(value);
     }
 
     void differences(Consumer<Difference> found) {
-        List<Beside> all = new ArrayList<>();
-        match((key, told, kept) -> all.add(new Beside(key, told, kept)));
-        List<Beside> missed = all.stream().filter(it -> it.kept == NOTHING).toList();
-        Set<Beside> taken = Collections.newSetFromMap(new IdentityHashMap<>());
-        Map<Beside, Beside> renamed = new IdentityHashMap<>();
+        List<MatchedSides> all = new ArrayList<>();
+        match((key, told, kept) -> all.add(new MatchedSides(key, told, kept)));
+        List<MatchedSides> missed = all.stream().filter(it -> it.kept == NOTHING).toList();
+        Set<MatchedSides> taken = Collections.newSetFromMap(new IdentityHashMap<>());
+        Map<MatchedSides, MatchedSides> renamed = new IdentityHashMap<>();
         all.stream().filter(it -> it.told == NOTHING).forEach(now -> missed.stream()
                 .filter(was -> !taken.contains(was) && renamed(was.key, now.key) >= 0)
                 .findFirst()
@@ -306,8 +306,8 @@ final class RecordPairs {
                     taken.add(was);
                     renamed.put(now, was);
                 }));
-        for (Beside it : all) {
-            Beside was = renamed.get(it);
+        for (MatchedSides it : all) {
+            MatchedSides was = renamed.get(it);
             if (was != null) {
                 found.accept(renamed(was, it));
                 differences(was.key, was.told, it.kept, found);
@@ -317,7 +317,7 @@ final class RecordPairs {
         }
     }
 
-    private Difference renamed(Beside was, Beside now) {
+    private Difference renamed(MatchedSides was, MatchedSides now) {
         int id = renamed(was.key, now.key);
         return new Difference(
                 kind.name(),
@@ -337,7 +337,7 @@ final class RecordPairs {
         for (String field : kind.fields()) {
             Value entered = told.value(field);
             Value stands = kept.value(field);
-            if (!entered.isSame(stands) && known(field, told)) {
+            if (!entered.isSame(stands) && isComparable(field, told)) {
                 long seq = entered.seq == 0 ? told.seq : entered.seq;
                 found.accept(new Difference(
                         kind.name(),
@@ -375,16 +375,16 @@ final class RecordPairs {
     }
 
     /** Reports every value that either side has, whether or not they are equal. */
-    void held(Consumer<HeldValue> each) {
+    void forEachValue(Consumer<AuditedValue> each) {
         match((key, told, kept) -> {
             for (String field : kind.fields()) {
                 Value entered = told.value(field);
                 Value stands = kept.value(field);
-                if ((entered.read != null || stands.read != null) && known(field, told)) {
+                if ((entered.read != null || stands.read != null) && isComparable(field, told)) {
                     boolean same = entered.isSame(stands);
                     // the same text, but the entry revokes it, so no entry supports the table's value
                     if (!same && entered.seq > 0 && Objects.equals(entered.json(), stands.json())) {
-                        each.accept(new HeldValue(
+                        each.accept(new AuditedValue(
                                 kind.name(),
                                 ids(key),
                                 field,
@@ -396,7 +396,7 @@ final class RecordPairs {
                         continue;
                     }
                     long seq = entered.seq == 0 ? told.seq : entered.seq;
-                    each.accept(new HeldValue(
+                    each.accept(new AuditedValue(
                             kind.name(),
                             ids(key),
                             field,
@@ -415,7 +415,7 @@ final class RecordPairs {
     }
 
     /** Whether the field can be compared. One that earlier releases did not log is compared only if the entries have it. */
-    private boolean known(String field, Side told) {
+    private boolean isComparable(String field, Side told) {
         return !kind.later().contains(field) || told.values.containsKey(field) || kind.entered() && told == NOTHING;
     }
 
@@ -462,7 +462,7 @@ final class RecordPairs {
 
     private long agreed(Side told, Side kept) {
         return kind.fields().stream()
-                .filter(it -> told.value(it).isSame(kept.value(it)) || !known(it, told))
+                .filter(it -> told.value(it).isSame(kept.value(it)) || !isComparable(it, told))
                 .count();
     }
 }

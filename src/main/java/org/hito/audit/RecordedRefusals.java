@@ -9,22 +9,22 @@ import org.springframework.transaction.annotation.Transactional;
 @Component
 class RecordedRefusals implements RefusalLog {
 
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    RecordedRefusals(Trail trail) {
-        this.trail = trail;
+    RecordedRefusals(AuditLog auditLog) {
+        this.auditLog = auditLog;
     }
 
     @Override
     @Transactional(propagation = Propagation.REQUIRES_NEW)
-    public void refused(
+    public void logRejection(
             String problem, String method, String path, String detail, List<Object> figures, String origin) {
-        trail.record(entry(problem, method, path, detail, figures, origin));
+        auditLog.record(entry(problem, method, path, detail, figures, origin));
     }
 
     @Override
     @Transactional(propagation = Propagation.REQUIRES_NEW)
-    public void summarised(
+    public void logSummary(
             String problem,
             String method,
             String path,
@@ -32,15 +32,15 @@ class RecordedRefusals implements RefusalLog {
             List<Object> figures,
             String origin,
             Repeats repeats) {
-        trail.record(entry(problem, method, path, detail, figures, origin)
+        auditLog.record(entry(problem, method, path, detail, figures, origin)
                 .with("count", repeats.count())
                 .with("since", repeats.since().toString())
                 .with("until", repeats.until().toString()));
     }
 
-    private static TrailEntry entry(
+    private static AuditEntry entry(
             String problem, String method, String path, String detail, List<Object> figures, String origin) {
-        TrailEntry entry = TrailEntry.of(AuditStream.SYSTEM, "access.refused")
+        AuditEntry entry = AuditEntry.of(AuditStream.SYSTEM, "access.refused")
                 .with("problem", problem)
                 .with("method", method)
                 .with("path", path)

@@ -26,7 +26,7 @@ public class Restorations {
     private final JsonMapper json;
     private final Clock clock;
     private volatile @Nullable List<Restoration> all;
-    private volatile @Nullable List<Stop> stops;
+    private volatile @Nullable List<UncleanShutdown> stops;
 
     Restorations(JdbcTemplate jdbc, JsonMapper json, Clock clock) {
         this.jdbc = jdbc;
@@ -47,11 +47,11 @@ public class Restorations {
      * @param at when Hito started again
      * @param since the time of the last checkpoint before it; later entries could have been removed without a trace
      */
-    public record Stop(Instant at, Instant since, long checkpoint) {}
+    public record UncleanShutdown(Instant at, Instant since, long checkpoint) {}
 
     /** The unclean shutdowns of the last 30 days, newest first. */
-    public List<Stop> stops() {
-        List<Stop> known = stops;
+    public List<UncleanShutdown> stops() {
+        List<UncleanShutdown> known = stops;
         if (known == null) {
             known = jdbc.query(
                     """
@@ -65,8 +65,8 @@ public class Restorations {
         return known;
     }
 
-    private static Stop stop(Instant at, JsonNode data) {
-        return new Stop(
+    private static UncleanShutdown stop(Instant at, JsonNode data) {
+        return new UncleanShutdown(
                 at,
                 Instant.parse(data.path("since").asString()),
                 data.path("checkpoint").asLong());

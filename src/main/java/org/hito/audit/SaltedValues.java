@@ -92,7 +92,7 @@ final class SaltedValues {
      * Whether there is exactly one salt per value and nothing else. Extra bytes would not be hashed, and could be changed
      * undetected.
      */
-    static boolean are(byte[] salts, int values) {
+    static boolean isWellFormed(byte[] salts, int values) {
         int at = 0;
         int found = 0;
         for (; at < salts.length; found++) {
@@ -105,7 +105,7 @@ final class SaltedValues {
     }
 
     /** The format used in proofs: hex, separated by spaces. */
-    static String told(byte[] salts) {
+    static String toHex(byte[] salts) {
         return parts(salts).stream().map(HexFormat.of()::formatHex).collect(Collectors.joining(" "));
     }
 

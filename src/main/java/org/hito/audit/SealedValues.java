@@ -21,7 +21,7 @@ public record SealedValues(byte[] salt, String data, String commitment) {
     public static SealedValues of(Map<String, @Nullable String> values) {
         byte[] salt = new byte[SALT_BYTES];
         RANDOM.nextBytes(salt);
-        String data = Chain.canonical(values);
+        String data = HashChain.canonical(values);
         return new SealedValues(salt, data, commitment(salt, data));
     }
 
@@ -31,6 +31,6 @@ public record SealedValues(byte[] salt, String data, String commitment) {
     }
 
     private static String commitment(byte[] salt, String data) {
-        return HexFormat.of().formatHex(Chain.commitment(salt, data));
+        return HexFormat.of().formatHex(HashChain.commitment(salt, data));
     }
 }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.hito.audit.Checkpoints.Signer;
-import org.hito.audit.TrailVerifier.Flaw;
+import org.hito.audit.AuditLogVerifier.Flaw;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -44,8 +44,8 @@ record SignedCheckpoint(String hash, String publicKey, JsonNode statement) {
             Instant at,
             String previous,
             @Nullable Long whole,
-            Map<String, Pin> heads,
-            List<TrailAlarm> alarms,
+            Map<String, StreamHead> heads,
+            List<AuditLogAlarm> alarms,
             List<Signer> signers,
             boolean running) {
         TreeMap<String, Object> statement = new TreeMap<>();
@@ -66,7 +66,7 @@ record SignedCheckpoint(String hash, String publicKey, JsonNode statement) {
         return statement;
     }
 
-    private static Map<String, Object> told(TrailAlarm alarm) {
+    private static Map<String, Object> told(AuditLogAlarm alarm) {
         Map<String, Object> told = new TreeMap<>();
         told.put("stream", alarm.stream());
         told.put("seq", alarm.seq());
@@ -101,7 +101,7 @@ record SignedCheckpoint(String hash, String publicKey, JsonNode statement) {
     }
 
     /** The number of the last full checkpoint, which may be this one. */
-    long whole() {
+    long lastFullNumber() {
         return statement.path(WHOLE).asLong(number());
     }
 
@@ -128,13 +128,13 @@ record SignedCheckpoint(String hash, String publicKey, JsonNode statement) {
         return previous().equals(before.hash);
     }
 
-    Map<String, Pin> heads() {
-        Map<String, Pin> heads = new TreeMap<>();
+    Map<String, StreamHead> heads() {
+        Map<String, StreamHead> heads = new TreeMap<>();
         statement
                 .path(HEADS)
                 .forEachEntry((stream, head) -> heads.put(
                         stream,
-                        new Pin(head.path("seq").asLong(), head.path("hash").asString(""))));
+                        new StreamHead(head.path("seq").asLong(), head.path("hash").asString(""))));
         return heads;
     }
 
@@ -154,11 +154,11 @@ record SignedCheckpoint(String hash, String publicKey, JsonNode statement) {
         return new SignedCheckpoint(hash, publicKey, rest);
     }
 
-    List<TrailAlarm> alarms() {
-        List<TrailAlarm> alarms = new ArrayList<>();
+    List<AuditLogAlarm> alarms() {
+        List<AuditLogAlarm> alarms = new ArrayList<>();
         statement
                 .path(ALARMS)
-                .forEach(it -> alarms.add(new TrailAlarm(
+                .forEach(it -> alarms.add(new AuditLogAlarm(
                         it.path("stream").asString(""),
                         it.path("seq").asLong(),
                         Flaw.valueOf(it.path("flaw").asString("")),
@@ -170,12 +170,12 @@ record SignedCheckpoint(String hash, String publicKey, JsonNode statement) {
     }
 
     /** Whether all later commits must be signed. Earlier versions of Hito did not sign commits. */
-    boolean wantsSignatures() {
+    boolean requiresSignatures() {
         return statement.has(SIGNERS);
     }
 
-    boolean says(List<TrailAlarm> alarms, List<Signer> signers, boolean running) {
-        return wantsSignatures() && alarms().equals(alarms) && signers().equals(signers) && leftRunning() == running;
+    boolean hasSameState(List<AuditLogAlarm> alarms, List<Signer> signers, boolean running) {
+        return requiresSignatures() && alarms().equals(alarms) && signers().equals(signers) && leftRunning() == running;
     }
 
     /** Whether the application kept running after this checkpoint. Earlier versions of Hito did not record this. */

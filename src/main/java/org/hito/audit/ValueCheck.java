@@ -4,7 +4,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.hito.audit.TrailVerifier.Flaw;
+import org.hito.audit.AuditLogVerifier.Flaw;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -21,7 +21,7 @@ final class ValueCheck {
     static final String VALUES = "values";
 
     /** Whether none of the values was ever erased. */
-    static boolean whole(JsonNode leaf, byte[] salt, String data) {
+    static boolean hasNoErasure(JsonNode leaf, byte[] salt, String data) {
         return leaf.has(VALUES)
                 ? SaltedValues.erased(salt, JsonMembers.of(data)).isEmpty()
                 : salt.length > 0;
@@ -41,13 +41,13 @@ final class ValueCheck {
         boolean tells = ERASED.equals(leaf.path("event").asString(""));
         Map<String, String> values = apart || tells ? JsonMembers.of(data) : Map.of();
         if (tells) {
-            told(values);
+            noteErasure(values);
         }
         if (apart) {
             SaltedValues.erased(salt, values)
                     .forEach(it -> replaced.put(new Replaced(seq, it), String.valueOf(values.get(it))));
-            return SaltedValues.are(salt, values.size())
-                            && JsonMembers.are(values, data)
+            return SaltedValues.isWellFormed(salt, values.size())
+                            && JsonMembers.matchExactly(values, data)
                             && SaltedValues.commitment(salt, values)
                                     .equals(leaf.path(VALUES).asString(""))
                     ? null
@@ -57,11 +57,11 @@ final class ValueCheck {
             replaced.put(new Replaced(seq, ""), data);
             return null;
         }
-        String commitment = HexFormat.of().formatHex(Chain.commitment(salt, data));
+        String commitment = HexFormat.of().formatHex(HashChain.commitment(salt, data));
         return commitment.equals(leaf.path("commitment").asString("")) ? null : Flaw.DATA_CHANGED;
     }
 
-    private void told(Map<String, String> values) {
+    private void noteErasure(Map<String, String> values) {
         String entry = values.getOrDefault("entry", "");
         if (entry.matches("\\d{1,18}")) {
             long seq = Long.parseLong(entry);

@@ -5,8 +5,8 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.platform.CurrentActor;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.InputStreamSource;
@@ -20,14 +20,14 @@ public class DocumentStore {
 
     private final FileCheck check;
     private final CurrentActor currentActor;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final JdbcClient jdbc;
     private final Clock clock;
 
-    DocumentStore(FileCheck check, CurrentActor currentActor, Trail trail, JdbcClient jdbc, Clock clock) {
+    DocumentStore(FileCheck check, CurrentActor currentActor, AuditLog auditLog, JdbcClient jdbc, Clock clock) {
         this.check = check;
         this.currentActor = currentActor;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.jdbc = jdbc;
         this.clock = clock;
     }
@@ -51,7 +51,7 @@ public class DocumentStore {
                 now,
                 null);
         file.store(bytes -> insert(document, bytes));
-        trail.record(TrailEntry.of(AuditStream.initiative(initiativeId), SealedFiles.UPLOADED)
+        auditLog.record(AuditEntry.of(AuditStream.initiative(initiativeId), SealedFiles.UPLOADED)
                 .with("document", document.id().toString())
                 .with("name", file.name())
                 .with("mediaType", file.mediaType())

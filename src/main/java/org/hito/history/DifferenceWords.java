@@ -17,7 +17,7 @@ import org.hito.audit.Comparison;
 import org.hito.audit.Difference;
 import org.hito.audit.EntryCheck;
 import org.hito.audit.History;
-import org.hito.audit.History.Place;
+import org.hito.audit.History.EntryRef;
 import org.hito.audit.record.PageFiles;
 import org.hito.history.InitiativeHistory.Told;
 import org.hito.platform.Ids;
@@ -107,8 +107,8 @@ public class DifferenceWords {
                 .flatMap(TrailNames::ids)
                 .collect(Collectors.toSet());
         Map<UUID, String> known = names.of(ids);
-        Map<Place, Told> said = said(differences);
-        Set<Place> spoiled = spoiled(said.keySet());
+        Map<EntryRef, Told> said = said(differences);
+        Set<EntryRef> spoiled = spoiled(said.keySet());
         Set<List<Object>> telling = differences.stream()
                 .filter(it -> !empty(it))
                 .map(DifferenceWords::thing)
@@ -196,7 +196,7 @@ public class DifferenceWords {
     }
 
     /** @param said the result of {@link #said} */
-    public static @Nullable String sentence(Difference it, Map<Place, Told> said) {
+    public static @Nullable String sentence(Difference it, Map<EntryRef, Told> said) {
         Told told = said.get(place(it));
         return told == null || it.kind().equals(CALLED) ? null : told.sentence();
     }
@@ -205,13 +205,13 @@ public class DifferenceWords {
      * Returns the entries that have been altered. It checks today's data, because a value may have been erased since, which
      * only a later entry records.
      */
-    public Set<Place> spoiled(Collection<Place> places) {
+    public Set<EntryRef> spoiled(Collection<EntryRef> places) {
         return past.now(() -> check.flaws(places)).keySet();
     }
 
     /** Loads the audit entries of these differences, with their sentences. */
-    public Map<Place, Told> said(Collection<Difference> differences) {
-        List<Place> places = differences.stream()
+    public Map<EntryRef, Told> said(Collection<Difference> differences) {
+        List<EntryRef> places = differences.stream()
                 .filter(it -> it.seq() > 0)
                 .map(DifferenceWords::place)
                 .distinct()
@@ -220,11 +220,11 @@ public class DifferenceWords {
                 ? Map.of()
                 : told.told(List.copyOf(history.at(places).values())).stream()
                         .collect(Collectors.toMap(
-                                it -> new Place(it.entry().stream(), it.entry().seq()), it -> it));
+                                it -> new EntryRef(it.entry().stream(), it.entry().seq()), it -> it));
     }
 
-    public static Place place(Difference it) {
-        return new Place(it.stream(), it.seq());
+    public static EntryRef place(Difference it) {
+        return new EntryRef(it.stream(), it.seq());
     }
 
     /** Both values arrive as text; JSON lists and objects are parsed. */

@@ -14,7 +14,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.audit.AuditStream;
 import org.hito.audit.History;
-import org.hito.audit.History.Place;
+import org.hito.audit.History.EntryRef;
 import org.hito.audit.HistoryEntry;
 import org.hito.audit.PeopleNames;
 import org.hito.history.InitiativeHistory.Told;
@@ -149,14 +149,14 @@ public class LatelyDone {
         return places(asked, after).with(this::done);
     }
 
-    private List<Done> done(List<Place> places) {
-        Map<Place, HistoryEntry> entries = history.at(places);
+    private List<Done> done(List<EntryRef> places) {
+        Map<EntryRef, HistoryEntry> entries = history.at(places);
         Set<UUID> ids = places.stream().map(it -> initiative(it.stream())).collect(Collectors.toSet());
         Map<UUID, HistorySight.Glance> glances = people.current().has(Role.AUDITOR) ? Map.of() : glances(ids);
         List<HistoryEntry> seen = new ArrayList<>();
-        for (Place place : places) {
-            HistoryEntry entry = Objects.requireNonNull(entries.get(place));
-            HistorySight.Glance glance = glances.get(initiative(place.stream()));
+        for (EntryRef entryRef : places) {
+            HistoryEntry entry = Objects.requireNonNull(entries.get(entryRef));
+            HistorySight.Glance glance = glances.get(initiative(entryRef.stream()));
             seen.add(told(glance == null ? entry : glance.cut(entry)));
         }
         Map<UUID, String> called = initiatives.names(ids);
@@ -206,12 +206,12 @@ public class LatelyDone {
                 PageLimit.DEFAULT + 1);
     }
 
-    private static PageOf<Place> page(List<Found> rows) {
+    private static PageOf<EntryRef> page(List<Found> rows) {
         return PageOf.cut(rows, PageLimit.DEFAULT, it -> Cursor.of(it.at(), it.stream(), it.seq()))
-                .map(it -> new Place(it.stream(), it.seq()));
+                .map(it -> new EntryRef(it.stream(), it.seq()));
     }
 
-    private PageOf<Place> places(Asked asked, @Nullable String after) {
+    private PageOf<EntryRef> places(Asked asked, @Nullable String after) {
         Cursor cursor = Cursor.parse(after, 3);
         var sql = jdbc.sql("SELECT e.stream, e.seq, e.at FROM audit_entry e WHERE " + SEEN
                         + IN_TIME

@@ -9,9 +9,9 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.hito.audit.AuditStream;
-import org.hito.audit.OfflineTrail;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.OfflineAuditLog;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.platform.MovableClock;
 import org.hito.platform.startup.StartupRefused;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -33,13 +33,13 @@ public final class AdministratorReset {
     private final JdbcClient jdbc;
     private final TransactionTemplate transaction;
     private final MovableClock clock = new MovableClock();
-    private final Trail trail;
+    private final AuditLog auditLog;
 
     public AdministratorReset(Path data, DataSource database) {
         JdbcTemplate template = new JdbcTemplate(database);
         this.jdbc = JdbcClient.create(template);
         this.transaction = new TransactionTemplate(new DataSourceTransactionManager(database));
-        this.trail = OfflineTrail.open(data, template, clock);
+        this.auditLog = OfflineAuditLog.open(data, template, clock);
     }
 
     /** @param operator the operating system's user, for the audit log */
@@ -52,7 +52,7 @@ public final class AdministratorReset {
             int passkeys = jdbc.sql("DELETE FROM passkey WHERE person = ?")
                     .param(administrator.id())
                     .update();
-            trail.record(TrailEntry.of(AuditStream.SYSTEM, EVENT)
+            auditLog.record(AuditEntry.of(AuditStream.SYSTEM, EVENT)
                     .with("person", administrator.id().toString())
                     .with("name", administrator.displayName())
                     .with("serverUser", operator)

@@ -7,8 +7,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.NotFound;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -30,14 +30,14 @@ public class CalendarAddresses {
     private final JdbcClient jdbc;
     private final People people;
     private final CurrentActor currentActor;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final Clock clock;
 
-    CalendarAddresses(JdbcClient jdbc, People people, CurrentActor currentActor, Trail trail, Clock clock) {
+    CalendarAddresses(JdbcClient jdbc, People people, CurrentActor currentActor, AuditLog auditLog, Clock clock) {
         this.jdbc = jdbc;
         this.people = people;
         this.currentActor = currentActor;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.clock = clock;
     }
 
@@ -56,7 +56,7 @@ public class CalendarAddresses {
                 .param("language", language.getLanguage())
                 .param("now", PeopleQueries.utc(clock.instant()))
                 .update();
-        trail.record(TrailEntry.of(AuditStream.SYSTEM, "identity.calendar-address-made"));
+        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "identity.calendar-address-made"));
         return secret;
     }
 
@@ -68,7 +68,7 @@ public class CalendarAddresses {
         if (gone == 0) {
             throw new NotFound("problem.calendar-address-not-found");
         }
-        trail.record(TrailEntry.of(AuditStream.SYSTEM, "identity.calendar-address-withdrawn"));
+        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "identity.calendar-address-withdrawn"));
     }
 
     /** Returns when the current user created their URL, if they have one. */

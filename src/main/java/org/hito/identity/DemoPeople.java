@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.platform.MovableClock;
 import org.hito.platform.startup.StartupRefused;
 import org.jspecify.annotations.Nullable;
@@ -37,19 +37,19 @@ public class DemoPeople implements ApplicationRunner {
     private final PersonRepository people;
     private final JdbcClient jdbc;
     private final TransactionTemplate transaction;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final MovableClock clock;
 
     DemoPeople(
             PersonRepository people,
             JdbcClient jdbc,
             TransactionTemplate transaction,
-            Trail trail,
+            AuditLog auditLog,
             MovableClock clock) {
         this.people = people;
         this.jdbc = jdbc;
         this.transaction = transaction;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.clock = clock;
     }
 
@@ -81,8 +81,8 @@ public class DemoPeople implements ApplicationRunner {
 
     private void add(DemoPerson it) {
         Person person = people.save(person(it));
-        trail.record(PeopleRegister.added("identity.person-added", person));
-        person.roles().forEach(role -> trail.record(PeopleRegister.given(person, role)));
+        auditLog.record(PeopleRegister.added("identity.person-added", person));
+        person.roles().forEach(role -> auditLog.record(PeopleRegister.given(person, role)));
     }
 
     private Person person(DemoPerson it) {

@@ -1,6 +1,6 @@
 package org.hito.identity;
 
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.Irreversible;
@@ -24,13 +24,13 @@ public class EndPersonSessions implements ButtonCommand<PersonId, None> {
     private final PersonRepository accounts;
     private final OpenSessions sessions;
     private final People people;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    EndPersonSessions(PersonRepository accounts, OpenSessions sessions, People people, Trail trail) {
+    EndPersonSessions(PersonRepository accounts, OpenSessions sessions, People people, AuditLog auditLog) {
         this.accounts = accounts;
         this.sessions = sessions;
         this.people = people;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     @Override
@@ -41,7 +41,7 @@ public class EndPersonSessions implements ButtonCommand<PersonId, None> {
     @Override
     public None execute(PersonId id) {
         Person person = accounts.findById(id.value()).orElseThrow(() -> new NotFound("problem.person-not-found"));
-        trail.record(PeopleRegister.entry("identity.sessions-ended", person)
+        auditLog.record(PeopleRegister.entry("identity.sessions-ended", person)
                 .with("sessions", sessions.endAll(person.username)));
         return None.NONE;
     }

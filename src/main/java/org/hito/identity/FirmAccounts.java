@@ -2,7 +2,7 @@ package org.hito.identity;
 
 import java.time.Clock;
 import java.util.UUID;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.platform.NotFound;
 import org.hito.platform.PlainName;
 import org.springframework.context.ApplicationEventPublisher;
@@ -23,7 +23,7 @@ public class FirmAccounts {
     private final OpenSessions sessions;
     private final Tokens tokens;
     private final PersonOfRequest request;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final Clock clock;
     private final DemoProfile demo;
     private final ApplicationEventPublisher events;
@@ -35,7 +35,7 @@ public class FirmAccounts {
             OpenSessions sessions,
             Tokens tokens,
             PersonOfRequest request,
-            Trail trail,
+            AuditLog auditLog,
             Clock clock,
             DemoProfile demo,
             ApplicationEventPublisher events) {
@@ -45,7 +45,7 @@ public class FirmAccounts {
         this.sessions = sessions;
         this.tokens = tokens;
         this.request = request;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.clock = clock;
         this.demo = demo;
         this.events = events;
@@ -58,7 +58,7 @@ public class FirmAccounts {
                 UUID.randomUUID(), username, displayName, email, null, true, demo.on(), clock.instant(), null);
         person.organisation = firm.id();
         people.save(person);
-        trail.record(
+        auditLog.record(
                 PeopleRegister.added("identity.firm-account-opened", person).with("firm", firm.name()));
         return person.id;
     }
@@ -70,7 +70,7 @@ public class FirmAccounts {
         if (!person.enabled) {
             person.enabled = true;
             people.save(person);
-            trail.record(PeopleRegister.entry("identity.person-enabled", person));
+            auditLog.record(PeopleRegister.entry("identity.person-enabled", person));
         }
         return passwords.link(id);
     }
@@ -85,7 +85,7 @@ public class FirmAccounts {
             tokens.revokeAll(id);
             sessions.endAll(person.username);
             request.forget(id);
-            trail.record(PeopleRegister.entry("identity.person-disabled", person));
+            auditLog.record(PeopleRegister.entry("identity.person-disabled", person));
         }
     }
 

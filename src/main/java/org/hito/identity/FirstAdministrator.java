@@ -5,7 +5,7 @@ import java.io.UncheckedIOException;
 import java.time.Clock;
 import java.util.Locale;
 import java.util.UUID;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.platform.Actor;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.NotFound;
@@ -41,7 +41,7 @@ public class FirstAdministrator implements ApplicationRunner {
     private final SignInThrottle throttle;
     private final JdbcClient jdbc;
     private final TransactionTemplate transaction;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final CurrentActor currentActor;
     private final Clock clock;
 
@@ -54,7 +54,7 @@ public class FirstAdministrator implements ApplicationRunner {
             SignInThrottle throttle,
             JdbcClient jdbc,
             TransactionTemplate transaction,
-            Trail trail,
+            AuditLog auditLog,
             CurrentActor currentActor,
             Clock clock) {
         this.token = token;
@@ -65,7 +65,7 @@ public class FirstAdministrator implements ApplicationRunner {
         this.throttle = throttle;
         this.jdbc = jdbc;
         this.transaction = transaction;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.currentActor = currentActor;
         this.clock = clock;
     }
@@ -135,8 +135,8 @@ public class FirstAdministrator implements ApplicationRunner {
             throw StateMoved.slip("problem.first-administrator-made");
         }
         people.save(person);
-        trail.record(PeopleRegister.added("identity.first-administrator-made", person));
-        trail.record(PeopleRegister.given(person, Role.ADMINISTRATOR));
+        auditLog.record(PeopleRegister.added("identity.first-administrator-made", person));
+        auditLog.record(PeopleRegister.given(person, Role.ADMINISTRATOR));
     }
 
     private boolean right(String shown) {

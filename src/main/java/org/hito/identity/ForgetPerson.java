@@ -3,7 +3,7 @@ package org.hito.identity;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -24,7 +24,7 @@ public class ForgetPerson {
     private final OpenSessions sessions;
     private final Tokens tokens;
     private final PersonOfRequest request;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final ApplicationEventPublisher events;
 
     ForgetPerson(
@@ -34,7 +34,7 @@ public class ForgetPerson {
             OpenSessions sessions,
             Tokens tokens,
             PersonOfRequest request,
-            Trail trail,
+            AuditLog auditLog,
             ApplicationEventPublisher events) {
         this.events = events;
         this.people = people;
@@ -43,7 +43,7 @@ public class ForgetPerson {
         this.sessions = sessions;
         this.tokens = tokens;
         this.request = request;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     /** @param email null for none */
@@ -80,9 +80,9 @@ public class ForgetPerson {
         dropWhatHangsOn(id);
         // these entries are written after the audit log was searched for personal data, so they must contain none
         Person forgotten = people.findById(id).orElseThrow();
-        roles.forEach(role -> trail.record(PeopleRegister.taken(forgotten, role)));
+        roles.forEach(role -> auditLog.record(PeopleRegister.taken(forgotten, role)));
         if (!closed) {
-            trail.record(PeopleRegister.entry("identity.person-disabled", forgotten));
+            auditLog.record(PeopleRegister.entry("identity.person-disabled", forgotten));
         }
         request.forget(id);
         // Also for an account that was closed already, because earlier releases left its memberships in place.

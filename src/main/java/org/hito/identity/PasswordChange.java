@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.command.EntityTags;
 import org.hito.command.Target;
 import org.hito.platform.Actor;
@@ -36,7 +36,7 @@ public class PasswordChange {
     private final SignInThrottle throttle;
     private final OpenSessions sessions;
     private final Tokens tokens;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final CurrentActor currentActor;
     private final IdentitySettings settings;
     private final Clock clock;
@@ -52,7 +52,7 @@ public class PasswordChange {
             SignInThrottle throttle,
             OpenSessions sessions,
             Tokens tokens,
-            Trail trail,
+            AuditLog auditLog,
             CurrentActor currentActor,
             IdentitySettings settings,
             Clock clock,
@@ -66,7 +66,7 @@ public class PasswordChange {
         this.throttle = throttle;
         this.sessions = sessions;
         this.tokens = tokens;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.currentActor = currentActor;
         this.settings = settings;
         this.clock = clock;
@@ -131,7 +131,7 @@ public class PasswordChange {
         Link link = new Link(SecretToken.random(), clock.instant().plus(settings.linkLifetime()));
         transaction.executeWithoutResult(status -> {
             link.store(jdbc, person.id, delayed);
-            trail.record(PeopleRegister.entry(event, person));
+            auditLog.record(PeopleRegister.entry(event, person));
         });
         return link;
     }
@@ -195,7 +195,7 @@ public class PasswordChange {
             sessions.endOthers(person.username, keptSession);
             tokens.revokeAll(person.id);
             dropLinks(person.id);
-            trail.record(PeopleRegister.entry(event, person));
+            auditLog.record(PeopleRegister.entry(event, person));
         });
     }
 

@@ -5,8 +5,8 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.platform.NotFound;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -28,7 +28,7 @@ public class PeopleByRule {
     private final FreeUsername usernames;
     private final OpenSessions sessions;
     private final PersonOfRequest request;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final Clock clock;
     private final DemoProfile demo;
     private final ApplicationEventPublisher events;
@@ -40,7 +40,7 @@ public class PeopleByRule {
             FreeUsername usernames,
             OpenSessions sessions,
             PersonOfRequest request,
-            Trail trail,
+            AuditLog auditLog,
             Clock clock,
             DemoProfile demo,
             ApplicationEventPublisher events) {
@@ -50,7 +50,7 @@ public class PeopleByRule {
         this.usernames = usernames;
         this.sessions = sessions;
         this.request = request;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.clock = clock;
         this.demo = demo;
         this.events = events;
@@ -76,7 +76,7 @@ public class PeopleByRule {
                 clock.instant(),
                 null);
         people.save(person);
-        trail.record(PeopleRegister.address(person));
+        auditLog.record(PeopleRegister.address(person));
         events.publishEvent(new PersonAdded(person.id));
         return person.view();
     }
@@ -130,7 +130,7 @@ public class PeopleByRule {
             return false;
         }
         person.take(role);
-        trail.record(ruled("identity.role-taken-by-rule", person, role, rule));
+        auditLog.record(ruled("identity.role-taken-by-rule", person, role, rule));
         return true;
     }
 
@@ -155,11 +155,11 @@ public class PeopleByRule {
                     person.username);
             return false;
         }
-        trail.record(ruled("identity.role-given-by-rule", person, role, rule));
+        auditLog.record(ruled("identity.role-given-by-rule", person, role, rule));
         return true;
     }
 
-    private static TrailEntry ruled(String event, Person person, Role role, String rule) {
+    private static AuditEntry ruled(String event, Person person, Role role, String rule) {
         return PeopleRegister.entry(event, person).with("role", role.name()).with("rule", rule);
     }
 }

@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +29,7 @@ public class PeopleRegister {
     private final OpenSessions sessions;
     private final Tokens tokens;
     private final PersonOfRequest request;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final Clock clock;
     private final DemoProfile demo;
     private final ApplicationEventPublisher events;
@@ -43,7 +43,7 @@ public class PeopleRegister {
             OpenSessions sessions,
             Tokens tokens,
             PersonOfRequest request,
-            Trail trail,
+            AuditLog auditLog,
             Clock clock,
             DemoProfile demo,
             ApplicationEventPublisher events,
@@ -55,7 +55,7 @@ public class PeopleRegister {
         this.sessions = sessions;
         this.tokens = tokens;
         this.request = request;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.clock = clock;
         this.demo = demo;
         this.events = events;
@@ -120,8 +120,8 @@ public class PeopleRegister {
         person.organisation = firm;
         asked.roles.forEach(person::give);
         people.save(person);
-        trail.record(added("identity.person-added", person));
-        asked.roles.forEach(role -> trail.record(given(person, role)));
+        auditLog.record(added("identity.person-added", person));
+        asked.roles.forEach(role -> auditLog.record(given(person, role)));
         events.publishEvent(new PersonAdded(person.id));
         return person.id;
     }
@@ -166,9 +166,9 @@ public class PeopleRegister {
             events.publishEvent(new AddressChanged(id));
         }
         if (!Objects.equals(firmBefore, person.organisation)) {
-            trail.record(ofFirm(entry("identity.firm-account-changed", person), person));
+            auditLog.record(ofFirm(entry("identity.firm-account-changed", person), person));
             if (person.organisation == null) {
-                trail.record(address(person));
+                auditLog.record(address(person));
             }
             sessions.endAll(person.username);
         }
@@ -186,8 +186,8 @@ public class PeopleRegister {
     }
 
     private void changeData(Person person, Change asked, PersonRules.Check check) {
-        TrailEntry entry = entry("identity.person-changed", person);
-        TrailEntry changed = entry;
+        AuditEntry entry = entry("identity.person-changed", person);
+        AuditEntry changed = entry;
         if (asked.displayName != null && !asked.displayName.strip().equals(person.displayName)) {
             check.displayName(asked.displayName);
             changed = changed(changed, "displayName", person, person.displayName, asked.displayName.strip());
@@ -200,12 +200,12 @@ public class PeopleRegister {
             person.email = email;
         }
         if (changed != entry) {
-            trail.record(changed);
+            auditLog.record(changed);
         }
     }
 
-    private static TrailEntry changed(
-            TrailEntry entry, String field, Person person, @Nullable String before, @Nullable String after) {
+    private static AuditEntry changed(
+            AuditEntry entry, String field, Person person, @Nullable String before, @Nullable String after) {
         return person.organisation == null ? entry.changed(field, before, after) : entry.with("field", field);
     }
 
@@ -222,11 +222,11 @@ public class PeopleRegister {
         Set<Role> after = person.roles();
         for (Role role : EnumSet.allOf(Role.class)) {
             if (before.contains(role) != after.contains(role)) {
-                trail.record(after.contains(role) ? given(person, role) : taken(person, role));
+                auditLog.record(after.contains(role) ? given(person, role) : taken(person, role));
             }
         }
         if (wasEnabled != person.enabled) {
-            trail.record(entry(person.enabled ? "identity.person-enabled" : "identity.person-disabled", person));
+            auditLog.record(entry(person.enabled ? "identity.person-enabled" : "identity.person-disabled", person));
         }
         boolean shutOut = wasEnabled && !person.enabled;
         if (shutOut) {
@@ -262,32 +262,32 @@ public class PeopleRegister {
                 .single();
     }
 
-    static TrailEntry given(Person person, Role role) {
+    static AuditEntry given(Person person, Role role) {
         return entry("identity.role-given", person).with("role", role.name());
     }
 
-    static TrailEntry taken(Person person, Role role) {
+    static AuditEntry taken(Person person, Role role) {
         return entry("identity.role-taken", person).with("role", role.name());
     }
 
     /** Builds the entry for a new account, with all the data that identify it in the audit log. */
-    static TrailEntry added(String event, Person person) {
-        TrailEntry entry = ofFirm(entry(event, person).with("username", person.username), person);
+    static AuditEntry added(String event, Person person) {
+        AuditEntry entry = ofFirm(entry(event, person).with("username", person.username), person);
         return person.organisation == null ? entry.with(PersonRecords.EMAIL, person.email) : entry;
     }
 
     /** Logs a mail address that no other entry contains. It must not be used for a firm user. */
-    static TrailEntry address(Person person) {
+    static AuditEntry address(Person person) {
         return entry(PersonRecords.ADDRESS_RECORDED, person).with(PersonRecords.EMAIL, person.email);
     }
 
-    private static TrailEntry ofFirm(TrailEntry entry, Person person) {
+    private static AuditEntry ofFirm(AuditEntry entry, Person person) {
         return entry.with("organisation", Objects.toString(person.organisation, null));
     }
 
     /** Firm users are logged by username only, so that they can be erased. */
-    static TrailEntry entry(String event, Person person) {
-        return TrailEntry.of(AuditStream.SYSTEM, event)
+    static AuditEntry entry(String event, Person person) {
+        return AuditEntry.of(AuditStream.SYSTEM, event)
                 .with("person", person.id.toString())
                 .with("name", person.organisation == null ? person.displayName : person.username);
     }

@@ -15,8 +15,8 @@ import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Reading;
 import org.hito.audit.Comparison.Row;
-import org.hito.audit.ErasedWords;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.ErasureTerms;
+import org.hito.audit.AuditEntry;
 import org.hito.audit.record.Baseline;
 import org.hito.audit.record.EarlierFacts;
 import org.hito.audit.record.PagePath;
@@ -24,7 +24,7 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
 import org.hito.audit.record.Summary;
-import org.hito.audit.record.TrailedRows;
+import org.hito.audit.record.AuditedRows;
 import org.hito.platform.PastMoment;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -85,12 +85,12 @@ class PersonRecords implements RecordDeclaration, EarlierFacts {
 
     private static final PagePath ONE = new PagePath("/people/{id}");
 
-    private final TrailedRows rows;
+    private final AuditedRows rows;
     private final PersonOfRequest request;
     private final JdbcClient jdbc;
     private final People people;
 
-    PersonRecords(TrailedRows rows, PersonOfRequest request, JdbcClient jdbc, People people) {
+    PersonRecords(AuditedRows rows, PersonOfRequest request, JdbcClient jdbc, People people) {
         this.rows = rows;
         this.request = request;
         this.jdbc = jdbc;
@@ -206,7 +206,7 @@ class PersonRecords implements RecordDeclaration, EarlierFacts {
     }
 
     private static void withoutMark(Map<String, @Nullable Object> person) {
-        if (ErasedWords.areMarkedIn(person.get(NAME))) {
+        if (ErasureTerms.areMarkedIn(person.get(NAME))) {
             person.put(NAME, null);
         }
     }
@@ -227,7 +227,7 @@ class PersonRecords implements RecordDeclaration, EarlierFacts {
                                 FROM person
                                 """),
                         (event, username) ->
-                                event.equals(ERASED) ? NOTHING : ErasedWords.areMarkedIn(username) ? UNTOLD : username)
+                                event.equals(ERASED) ? NOTHING : ErasureTerms.areMarkedIn(username) ? UNTOLD : username)
                 .since(USERNAME);
     }
 
@@ -252,14 +252,14 @@ class PersonRecords implements RecordDeclaration, EarlierFacts {
     }
 
     /** Earlier releases logged an address only when it changed. */
-    private List<TrailEntry> storedAddresses() {
+    private List<AuditEntry> storedAddresses() {
         return jdbc.sql(
                         """
                         SELECT id, display_name, email FROM person
                         WHERE organisation IS NULL AND NOT service AND username <> 'erased-' || left(id::text, 8)
                         ORDER BY username
                         """)
-                .query((row, n) -> TrailEntry.of(AuditStream.SYSTEM, ADDRESS_RECORDED)
+                .query((row, n) -> AuditEntry.of(AuditStream.SYSTEM, ADDRESS_RECORDED)
                         .with(PERSON, row.getString("id"))
                         .with(NAME, row.getString("display_name"))
                         .with(EMAIL, row.getString(EMAIL)))
@@ -287,7 +287,7 @@ class PersonRecords implements RecordDeclaration, EarlierFacts {
 
         @Override
         public @Nullable Object of(String event, @Nullable Object name) {
-            return event.equals(ERASED) ? null : ErasedWords.areMarkedIn(name) ? UNTOLD : name;
+            return event.equals(ERASED) ? null : ErasureTerms.areMarkedIn(name) ? UNTOLD : name;
         }
 
         /** A person who took part in decisions keeps their name, whatever else was erased. */
@@ -323,13 +323,13 @@ class PersonRecords implements RecordDeclaration, EarlierFacts {
 
     /** Builds the entries for roles that were granted before grants were logged. */
     @Override
-    public List<TrailEntry> entries() {
+    public List<AuditEntry> entries() {
         return jdbc.sql(
                         """
                         SELECT p.id, CASE WHEN p.organisation IS NULL THEN p.display_name ELSE p.username END AS name, u.role
                         FROM person_role_untold u JOIN person p ON p.id = u.person ORDER BY p.username, u.role
                         """)
-                .query((row, n) -> TrailEntry.of(AuditStream.SYSTEM, HAD)
+                .query((row, n) -> AuditEntry.of(AuditStream.SYSTEM, HAD)
                         .with(PERSON, row.getString("id"))
                         .with(NAME, row.getString(NAME))
                         .with(ROLE, row.getString(ROLE)))

@@ -5,7 +5,7 @@ import java.util.EnumSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -19,7 +19,7 @@ class ServiceAccountRegister {
     private final PersonRules rules;
     private final FreeUsername usernames;
     private final DemoProfile demo;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final Clock clock;
 
     ServiceAccountRegister(
@@ -29,7 +29,7 @@ class ServiceAccountRegister {
             PersonRules rules,
             FreeUsername usernames,
             DemoProfile demo,
-            Trail trail,
+            AuditLog auditLog,
             Clock clock) {
         this.people = people;
         this.register = register;
@@ -37,7 +37,7 @@ class ServiceAccountRegister {
         this.rules = rules;
         this.usernames = usernames;
         this.demo = demo;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.clock = clock;
     }
 
@@ -50,7 +50,7 @@ class ServiceAccountRegister {
         Person account = new Person(
                 UUID.randomUUID(), username, values.name, null, null, true, demo.on(), clock.instant(), null);
         account.service = true;
-        trail.record(
+        auditLog.record(
                 PeopleRegister.added(PersonRecords.SERVICE_CREATED, account).with("serviceAccount", true));
         store(account, values, input.enabled());
         return account.id;

@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ForkJoinPool;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.event.EventListener;
@@ -47,7 +47,7 @@ public class SignInLinks {
     private final People people;
     private final SignInThrottle throttle;
     private final DemoProfile demo;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final TransactionTemplate transaction;
     private final Clock clock;
 
@@ -58,7 +58,7 @@ public class SignInLinks {
             People people,
             SignInThrottle throttle,
             DemoProfile demo,
-            Trail trail,
+            AuditLog auditLog,
             TransactionTemplate transaction,
             Clock clock) {
         this.jdbc = jdbc;
@@ -67,7 +67,7 @@ public class SignInLinks {
         this.people = people;
         this.throttle = throttle;
         this.demo = demo;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.transaction = transaction;
         this.clock = clock;
     }
@@ -170,7 +170,7 @@ public class SignInLinks {
     }
 
     private void log(String event, PersonView person) {
-        trail.record(TrailEntry.of(AuditStream.SYSTEM, event)
+        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, event)
                 .with("person", person.id().toString()));
     }
 }

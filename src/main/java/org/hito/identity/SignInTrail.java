@@ -2,8 +2,8 @@ package org.hito.identity;
 
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -12,10 +12,10 @@ import org.springframework.transaction.annotation.Transactional;
 @Component
 class SignInTrail {
 
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    SignInTrail(Trail trail) {
-        this.trail = trail;
+    SignInTrail(AuditLog auditLog) {
+        this.auditLog = auditLog;
     }
 
     @Transactional
@@ -25,7 +25,7 @@ class SignInTrail {
 
     @Transactional
     public boolean signedInBy(UUID person, String provider) {
-        trail.record(TrailEntry.of(AuditStream.SYSTEM, "identity.signed-in-by")
+        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "identity.signed-in-by")
                 .with("person", person.toString())
                 .with("provider", provider));
         return true;
@@ -47,15 +47,15 @@ class SignInTrail {
     }
 
     private void from(String event, @Nullable UUID person, String address) {
-        trail.record(TrailEntry.of(AuditStream.SYSTEM, event)
+        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, event)
                 .with("person", person == null ? null : person.toString())
                 .with("origin", address));
     }
 
     @SuppressWarnings("NullAway") // Void has no other value
     private Void record(String event, @Nullable UUID person) {
-        trail.record(
-                TrailEntry.of(AuditStream.SYSTEM, event).with("person", person == null ? null : person.toString()));
+        auditLog.record(
+                AuditEntry.of(AuditStream.SYSTEM, event).with("person", person == null ? null : person.toString()));
         return null;
     }
 }

@@ -8,7 +8,7 @@ import org.hito.audit.Comparison;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Summary;
-import org.hito.audit.record.TrailedRows;
+import org.hito.audit.record.AuditedRows;
 import org.hito.platform.PastMoment;
 import org.springframework.stereotype.Component;
 
@@ -25,9 +25,9 @@ class TokenRecords implements RecordDeclaration {
     private static final List<String> FIELDS =
             List.of("owner", "tokenName", "tokenScope", "tokenExpiry", "tokenTopics", "tokenAreas");
 
-    private final TrailedRows rows;
+    private final AuditedRows rows;
 
-    TokenRecords(TrailedRows rows) {
+    TokenRecords(AuditedRows rows) {
         this.rows = rows;
     }
 

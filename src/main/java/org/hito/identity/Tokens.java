@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.platform.Actor;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.Cursor;
@@ -45,7 +45,7 @@ public class Tokens {
     private final PersonOfRequest request;
     private final IdentitySettings settings;
     private final Clock clock;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final CurrentActor currentActor;
     private final ApplicationEventPublisher events;
 
@@ -55,7 +55,7 @@ public class Tokens {
             PersonOfRequest request,
             IdentitySettings settings,
             Clock clock,
-            Trail trail,
+            AuditLog auditLog,
             CurrentActor currentActor,
             ApplicationEventPublisher events) {
         this.jdbc = jdbc;
@@ -63,7 +63,7 @@ public class Tokens {
         this.request = request;
         this.settings = settings;
         this.clock = clock;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.currentActor = currentActor;
         this.events = events;
     }
@@ -132,7 +132,7 @@ public class Tokens {
                 .param("topics", topics == null ? null : topics.toArray(String[]::new))
                 .param("areas", areas == null ? null : areas.toArray(String[]::new))
                 .update();
-        TrailEntry entry = entry(issuer.equals(terms.owner()) ? TokenRecords.MADE : TokenRecords.ISSUED, made.id)
+        AuditEntry entry = entry(issuer.equals(terms.owner()) ? TokenRecords.MADE : TokenRecords.ISSUED, made.id)
                 .with("owner", terms.owner().toString())
                 .with("tokenName", terms.name())
                 .with("tokenScope", terms.scope().name())
@@ -140,7 +140,7 @@ public class Tokens {
                 .with("tokenTopics", topics)
                 .with("tokenAreas", areas);
         return currentActor.as(Actor.person(issuer), () -> {
-            trail.record(entry);
+            auditLog.record(entry);
             return made;
         });
     }
@@ -213,7 +213,7 @@ public class Tokens {
         if (delete("id = ? AND person = ?", token, person) == 0) {
             throw new NotFound("problem.token-not-found");
         }
-        trail.record(entry(TokenRecords.REVOKED, token));
+        auditLog.record(entry(TokenRecords.REVOKED, token));
     }
 
     /** Revokes all of a person's tokens, after a password change or when the account is disabled. */
@@ -242,7 +242,7 @@ public class Tokens {
         }
     }
 
-    private static TrailEntry entry(String event, UUID token) {
-        return TrailEntry.of(AuditStream.SYSTEM, event).with("token", token.toString());
+    private static AuditEntry entry(String event, UUID token) {
+        return AuditEntry.of(AuditStream.SYSTEM, event).with("token", token.toString());
     }
 }

@@ -5,10 +5,10 @@ import java.util.Objects;
 import java.util.Set;
 import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditEntry;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
-import org.hito.audit.record.TrailedRows;
+import org.hito.audit.record.AuditedRows;
 import org.springframework.stereotype.Component;
 
 /** Writes an initiative's deciding and advisory bodies to the audit log, and compares the stored values with it. */
@@ -18,9 +18,9 @@ public class InitiativeBodies implements RecordDeclaration {
     static final String DECIDES = "decidingBody";
     static final String ADVISES = "advisoryBody";
 
-    private final TrailedRows rows;
+    private final AuditedRows rows;
 
-    InitiativeBodies(TrailedRows rows) {
+    InitiativeBodies(AuditedRows rows) {
         this.rows = rows;
     }
 
@@ -30,7 +30,7 @@ public class InitiativeBodies implements RecordDeclaration {
     }
 
     /** Adds both bodies to an audit entry whose event may have changed them. */
-    public static TrailEntry told(TrailEntry entry, Initiative now) {
+    public static AuditEntry told(AuditEntry entry, Initiative now) {
         return entry.with(DECIDES, Objects.toString(now.body(), null))
                 .with(ADVISES, Objects.toString(now.advisoryBody(), null));
     }

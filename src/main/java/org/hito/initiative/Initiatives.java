@@ -14,8 +14,8 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.platform.NotFound;
 import org.hito.platform.PlainName;
 import org.hito.platform.ReadOnce;
@@ -36,14 +36,14 @@ public class Initiatives {
     private final InitiativeRepository repository;
     private final WholeInitiatives whole;
     private final Team team;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final Clock clock;
 
-    Initiatives(InitiativeRepository repository, WholeInitiatives whole, Team team, Trail trail, Clock clock) {
+    Initiatives(InitiativeRepository repository, WholeInitiatives whole, Team team, AuditLog auditLog, Clock clock) {
         this.repository = repository;
         this.whole = whole;
         this.team = team;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.clock = clock;
     }
 
@@ -168,7 +168,7 @@ public class Initiatives {
         if (data.secretary() != null) {
             team.add(initiative.id(), data.secretary(), TeamRole.SECRETARY, now);
         }
-        TrailEntry registered = TrailEntry.of(AuditStream.initiative(initiative.id()), "initiative.registered")
+        AuditEntry registered = AuditEntry.of(AuditStream.initiative(initiative.id()), "initiative.registered")
                 .with("reference", reference)
                 .with("name", data.name())
                 .with("territory", data.territory())
@@ -186,7 +186,7 @@ public class Initiatives {
                                 .skip(passed.size())
                                 .map(Object::toString)
                                 .toList());
-        trail.record(team.tell(registered, initiative.id()));
+        auditLog.record(team.tell(registered, initiative.id()));
         return initiative;
     }
 

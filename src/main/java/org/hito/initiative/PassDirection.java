@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.platform.CommunityCalendar;
@@ -29,7 +29,7 @@ public class PassDirection {
     private final People people;
     private final CommunityCalendar calendar;
     private final ApplicationEventPublisher events;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final Clock clock;
 
     PassDirection(
@@ -39,7 +39,7 @@ public class PassDirection {
             People people,
             CommunityCalendar calendar,
             ApplicationEventPublisher events,
-            Trail trail,
+            AuditLog auditLog,
             Clock clock) {
         this.initiatives = initiatives;
         this.team = team;
@@ -47,7 +47,7 @@ public class PassDirection {
         this.people = people;
         this.calendar = calendar;
         this.events = events;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.clock = clock;
     }
 
@@ -62,7 +62,7 @@ public class PassDirection {
             team.change(id, director, TeamRole.DIRECTOR, TeamRole.DIRECTOR_AWAY, now);
             team.add(id, person, TeamRole.DIRECTOR, now);
             directions.begin(id, DirectionKind.STAND_IN, person, director, now, until);
-            trail.record(entry(id, "initiative.stand-in-named", person, director)
+            auditLog.record(entry(id, "initiative.stand-in-named", person, director)
                     .with("until", until.toString())
                     .with("grounds", grounds));
             return new DirectionPassed(id, director, before, person, DirectionKind.STAND_IN, until);
@@ -80,7 +80,7 @@ public class PassDirection {
             team.change(id, director, TeamRole.DIRECTOR, null, now);
             team.add(id, person, TeamRole.DIRECTOR, now);
             directions.begin(id, DirectionKind.SUCCESSOR, person, director, now, null);
-            trail.record(entry(id, "initiative.succeeded", person, director)
+            auditLog.record(entry(id, "initiative.succeeded", person, director)
                     .with("directedBy", person.toString())
                     .with("grounds", grounds));
             return new DirectionPassed(id, director, before, person, DirectionKind.SUCCESSOR, null);
@@ -99,7 +99,7 @@ public class PassDirection {
                 .change(id, initiative -> Optional.ofNullable(initiative.standIn())
                         .map(standIn -> {
                             endStandIn(initiative, now);
-                            trail.record(entry(id, "initiative.stand-in-over", standIn, initiative.director())
+                            auditLog.record(entry(id, "initiative.stand-in-over", standIn, initiative.director())
                                     .with("grounds", grounds));
                             UUID director = initiative.director();
                             return new DirectionPassed(id, director, standIn, director, null, null);
@@ -124,8 +124,8 @@ public class PassDirection {
         }
     }
 
-    private TrailEntry entry(UUID initiative, String event, UUID person, UUID director) {
-        TrailEntry entry = TrailEntry.of(AuditStream.initiative(initiative), event)
+    private AuditEntry entry(UUID initiative, String event, UUID person, UUID director) {
+        AuditEntry entry = AuditEntry.of(AuditStream.initiative(initiative), event)
                 .with("person", person.toString())
                 .with("insteadOf", director.toString())
                 .with("name", name(person))

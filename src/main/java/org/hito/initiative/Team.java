@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditEntry;
 import org.hito.platform.ReadOnce;
 import org.hito.platform.Rows;
 import org.hito.platform.past.Past;
@@ -154,7 +154,7 @@ public class Team {
     }
 
     /** Adds the current team, read again after the change, to an audit entry. */
-    TrailEntry tell(TrailEntry entry, UUID initiative) {
+    AuditEntry tell(AuditEntry entry, UUID initiative) {
         return entry.with(TOLD, told(initiative))
                 .with(
                         SINCE,

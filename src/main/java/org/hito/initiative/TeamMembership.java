@@ -3,8 +3,8 @@ package org.hito.initiative;
 import java.time.Clock;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
@@ -18,14 +18,14 @@ public class TeamMembership {
 
     private final Team team;
     private final InitiativeLocks locks;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final ApplicationEventPublisher events;
     private final Clock clock;
 
-    TeamMembership(Team team, InitiativeLocks locks, Trail trail, ApplicationEventPublisher events, Clock clock) {
+    TeamMembership(Team team, InitiativeLocks locks, AuditLog auditLog, ApplicationEventPublisher events, Clock clock) {
         this.team = team;
         this.locks = locks;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.events = events;
         this.clock = clock;
     }
@@ -45,10 +45,10 @@ public class TeamMembership {
     }
 
     private void record(String event, TeamChanged change) {
-        TrailEntry entry = TrailEntry.of(AuditStream.initiative(change.initiative()), event)
+        AuditEntry entry = AuditEntry.of(AuditStream.initiative(change.initiative()), event)
                 .with("person", change.person().toString())
                 .with("role", change.role().name());
-        trail.record(team.tell(entry, change.initiative()));
+        auditLog.record(team.tell(entry, change.initiative()));
         if (change.role() != TeamRole.SERVICE_ACCOUNT) {
             events.publishEvent(change);
         }

@@ -15,7 +15,7 @@ import org.hito.audit.record.LiveTable;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
-import org.hito.audit.record.TrailedRows;
+import org.hito.audit.record.AuditedRows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -29,9 +29,9 @@ class TeamRecords implements RecordDeclaration {
     private static final String SUCCEEDED = "initiative.succeeded";
     private static final String BACK = "initiative.stand-in-over";
 
-    private final TrailedRows rows;
+    private final AuditedRows rows;
 
-    TeamRecords(TrailedRows rows) {
+    TeamRecords(AuditedRows rows) {
         this.rows = rows;
     }
 
@@ -84,7 +84,7 @@ class TeamRecords implements RecordDeclaration {
                                             WHERE m.initiative = i.id) AS "teamSince:json"
                                         FROM initiative i
                                         """,
-                                        TrailedRows.moments(Team.SINCE)))
+                                        AuditedRows.moments(Team.SINCE)))
                         .since(Team.TOLD, Team.SINCE),
                 new Comparison(
                         INITIATIVE,

@@ -2,8 +2,8 @@ package org.hito.notification;
 
 import java.time.Clock;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.None;
@@ -27,14 +27,14 @@ public class RetryAllMails implements ButtonCommand<None, RetryAllMails.Retried>
     private final MailTable mails;
     private final OutboxTable outbox;
     private final People people;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final Clock clock;
 
-    RetryAllMails(MailTable mails, OutboxTable outbox, People people, Trail trail, Clock clock) {
+    RetryAllMails(MailTable mails, OutboxTable outbox, People people, AuditLog auditLog, Clock clock) {
         this.mails = mails;
         this.outbox = outbox;
         this.people = people;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.clock = clock;
     }
 
@@ -46,8 +46,8 @@ public class RetryAllMails implements ButtonCommand<None, RetryAllMails.Retried>
     @Override
     public Retried execute(None none) {
         int count = mails.retry(null, clock.instant()) + outbox.retry(clock.instant());
-        trail.record(
-                TrailEntry.of(AuditStream.SYSTEM, "notification.all-retried").with("count", count));
+        auditLog.record(
+                AuditEntry.of(AuditStream.SYSTEM, "notification.all-retried").with("count", count));
         return new Retried(count);
     }
 }

@@ -3,8 +3,8 @@ package org.hito.notification;
 import java.time.Clock;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.SubjectLoader;
@@ -28,14 +28,14 @@ public class RetryMail implements ButtonCommand<UUID, MailQueue.QueuedMail>, Sub
     private final MailQueue queue;
     private final MailTable mails;
     private final People people;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final Clock clock;
 
-    RetryMail(MailQueue queue, MailTable mails, People people, Trail trail, Clock clock) {
+    RetryMail(MailQueue queue, MailTable mails, People people, AuditLog auditLog, Clock clock) {
         this.queue = queue;
         this.mails = mails;
         this.people = people;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.clock = clock;
     }
 
@@ -61,7 +61,7 @@ public class RetryMail implements ButtonCommand<UUID, MailQueue.QueuedMail>, Sub
             throw StateMoved.slip("problem.mail-sent");
         }
         mails.retry(id, clock.instant());
-        trail.record(TrailEntry.of(AuditStream.SYSTEM, "notification.retried").with("mail", id.toString()));
+        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "notification.retried").with("mail", id.toString()));
         return queue.line(mails.find(id).orElse(mail));
     }
 }

@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.MessageHold;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
@@ -50,7 +50,7 @@ public class SendTestMail implements InputCommand<None, SendTestMail.TestMailReq
     private final Letters letters;
     private final People people;
     private final Phrases phrases;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final TransactionTemplate transaction;
     private final Clock clock;
     private final MessageHold hold;
@@ -60,7 +60,7 @@ public class SendTestMail implements InputCommand<None, SendTestMail.TestMailReq
             Letters letters,
             People people,
             Phrases phrases,
-            Trail trail,
+            AuditLog auditLog,
             TransactionTemplate transaction,
             Clock clock,
             MessageHold hold) {
@@ -68,7 +68,7 @@ public class SendTestMail implements InputCommand<None, SendTestMail.TestMailReq
         this.letters = letters;
         this.people = people;
         this.phrases = phrases;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.transaction = transaction;
         this.clock = clock;
         this.hold = hold;
@@ -107,7 +107,7 @@ public class SendTestMail implements InputCommand<None, SendTestMail.TestMailReq
         }
         TestMailResult result = send(administrator, address);
         // The audit log is permanent, so it does not record the address.
-        transaction.executeWithoutResult(status -> trail.record(TrailEntry.of(
+        transaction.executeWithoutResult(status -> auditLog.record(AuditEntry.of(
                 AuditStream.SYSTEM, result.sent ? "notification.test-sent" : "notification.test-failed")));
         return result;
     }

@@ -4,7 +4,7 @@ import java.time.LocalDate;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditEntry;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
@@ -32,7 +32,7 @@ public abstract class AddRecord<S, T extends Record> implements FormCommand<S, T
     /** Adds the columns that the form does not fill. The input has been validated. */
     protected void complete(ObjectNode columns, S subject, FormInput input) {}
 
-    protected TrailEntry entry(T added, FormInput input) {
+    protected AuditEntry entry(T added, FormInput input) {
         return register.store().type().entry(register.addedEvent(), added);
     }
 

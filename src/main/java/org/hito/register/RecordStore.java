@@ -6,8 +6,8 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordType;
 import org.hito.initiative.RecordAccess;
@@ -32,7 +32,7 @@ public final class RecordStore<T extends Record> {
 
     /** The services that all stores share. */
     @Component
-    record Services(JdbcClient jdbc, RowStore rows, RecordAccess access, Past past, Trail trail, CurrentActor actor) {}
+    record Services(JdbcClient jdbc, RowStore rows, RecordAccess access, Past past, AuditLog trail, CurrentActor actor) {}
 
     private final RecordType<T> type;
     private final Rows<T> mapper;
@@ -102,7 +102,7 @@ public final class RecordStore<T extends Record> {
     }
 
     /** @param entry makes the audit entry of the stored record */
-    T add(ObjectNode columns, Function<T, TrailEntry> entry) {
+    T add(ObjectNode columns, Function<T, AuditEntry> entry) {
         fields.stream()
                 .filter(it -> it.type() == boolean.class)
                 .forEach(it -> columns.putIfAbsent(it.column(), BooleanNode.FALSE));

@@ -19,8 +19,8 @@ import org.hito.audit.Amendable;
 import org.hito.audit.AuditStream;
 import org.hito.audit.ChangeLog;
 import org.hito.audit.History;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.audit.record.Amendments;
 import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordLookup;
@@ -54,7 +54,7 @@ class RowChanges {
     private final TeamAccess team;
     private final People people;
     private final TaskForms forms;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final History history;
 
     RowChanges(
@@ -67,7 +67,7 @@ class RowChanges {
             TeamAccess team,
             People people,
             TaskForms forms,
-            Trail trail,
+            AuditLog auditLog,
             History history) {
         this.store = store;
         this.removal = removal;
@@ -78,7 +78,7 @@ class RowChanges {
         this.team = team;
         this.people = people;
         this.forms = forms;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.history = history;
     }
 
@@ -180,11 +180,11 @@ class RowChanges {
         }
         Amendments.Snapshot after = amendments.snapshot(declared, row.stream(), row.id());
         String title = title(store.find(table, described, row.id()).orElseThrow());
-        TrailEntry entry = amendments
+        AuditEntry entry = amendments
                 .correction(declared, row.stream(), row.id(), before, after)
                 .with("grounds", grounds)
                 .evidence(evidence);
-        trail.record(
+        auditLog.record(
                 title.equals(title(row))
                         ? entry.with(Annulments.TITLE, title)
                         : entry.changed(Annulments.TITLE, title(row), title));
@@ -237,7 +237,7 @@ class RowChanges {
             Amendments.Snapshot before,
             String grounds) {
         removal.remove(declared.records().table(), parts, row);
-        TrailEntry entry = amendments.annulment(declared, row.stream(), row.id(), before);
+        AuditEntry entry = amendments.annulment(declared, row.stream(), row.id(), before);
         annulments.add(declared.records().name(), row.id(), grounds, null, entry.with(Annulments.TITLE, title(row)));
     }
 

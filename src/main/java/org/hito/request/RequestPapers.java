@@ -11,8 +11,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.council.item.FrozenPapers;
 import org.hito.council.item.Item;
 import org.hito.council.item.ReadablePapers;
@@ -37,12 +37,12 @@ class RequestPapers implements FrozenPapers, ReadablePapers, FrozenFiles, FinalD
 
     private final JdbcClient jdbc;
     private final JsonMapper json;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    RequestPapers(JdbcClient jdbc, JsonMapper json, Trail trail) {
+    RequestPapers(JdbcClient jdbc, JsonMapper json, AuditLog auditLog) {
         this.jdbc = jdbc;
         this.json = json;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     String write(List<DoneStep> steps) {
@@ -57,7 +57,7 @@ class RequestPapers implements FrozenPapers, ReadablePapers, FrozenFiles, FinalD
         jdbc.sql("INSERT INTO request_paper (request, number, item, content, at) VALUES (?, ?, ?, ?, ?)")
                 .params(paper.request(), paper.number(), paper.item(), paper.content(), Timestamp.from(paper.at()))
                 .update();
-        trail.record(TrailEntry.of(AuditStream.initiative(request.initiative()), RequestRecords.PUT_TO_COUNCIL)
+        auditLog.record(AuditEntry.of(AuditStream.initiative(request.initiative()), RequestRecords.PUT_TO_COUNCIL)
                 .with(RequestRecords.ID, request.id().toString())
                 .with("reference", request.reference())
                 .with("item", paper.item().toString())

@@ -10,7 +10,7 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.RetentionClass;
 import org.hito.audit.record.Searchable;
-import org.hito.audit.record.TrailedRows;
+import org.hito.audit.record.AuditedRows;
 import org.hito.initiative.PagePart;
 import org.hito.initiative.SectionPage;
 import org.hito.workflow.region.RequestModel;
@@ -70,9 +70,9 @@ class RequestRecords implements RecordDeclaration {
             .audited("grounds", "grounds", Request::grounds);
 
     private final Requests requests;
-    private final TrailedRows rows;
+    private final AuditedRows rows;
 
-    RequestRecords(Requests requests, TrailedRows rows) {
+    RequestRecords(Requests requests, AuditedRows rows) {
         this.requests = requests;
         this.rows = rows;
     }

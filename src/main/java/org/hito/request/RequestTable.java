@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
 import org.hito.platform.Rows;
@@ -24,12 +24,12 @@ public class RequestTable {
     private static final Rows<Request> ROW = Rows.of(Request.class);
 
     private final JdbcClient jdbc;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final CommunityCalendar calendar;
 
-    RequestTable(JdbcClient jdbc, Trail trail, CommunityCalendar calendar) {
+    RequestTable(JdbcClient jdbc, AuditLog auditLog, CommunityCalendar calendar) {
         this.jdbc = jdbc;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.calendar = calendar;
     }
 
@@ -100,7 +100,7 @@ public class RequestTable {
                         request.requester(),
                         Timestamp.from(request.startedAt()))
                 .update();
-        trail.record(RequestRecords.TYPE.entry(RequestRecords.STARTED, request));
+        auditLog.record(RequestRecords.TYPE.entry(RequestRecords.STARTED, request));
     }
 
     void changeSubject(UUID id, String subject) {
@@ -139,7 +139,7 @@ public class RequestTable {
 
     private boolean change(String event, JdbcClient.StatementSpec update) {
         Optional<Request> changed = update.query(ROW).optional();
-        changed.ifPresent(it -> trail.record(RequestRecords.TYPE.entry(event, it)));
+        changed.ifPresent(it -> auditLog.record(RequestRecords.TYPE.entry(event, it)));
         return changed.isPresent();
     }
 }

@@ -15,10 +15,10 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import org.hito.audit.Checkpoints;
 import org.hito.audit.RecordAlarms;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailAlarm;
-import org.hito.audit.TrailVerifier.Flaw;
-import org.hito.audit.record.SearchCheck;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditLogAlarm;
+import org.hito.audit.AuditLogVerifier.Flaw;
+import org.hito.audit.record.SearchIndexCheck;
 import org.hito.command.None;
 import org.hito.identity.People;
 import org.hito.testing.Answer;
@@ -48,7 +48,7 @@ class SolvedAlarmsIT {
     Community community;
 
     @Autowired
-    Trail trail;
+    AuditLog auditLog;
 
     @Autowired
     TransactionTemplate transaction;
@@ -62,19 +62,19 @@ class SolvedAlarmsIT {
     @Test
     void the_last_few_stay_until_their_reader_puts_them_away() {
         Instant now = clock.instant();
-        List<TrailAlarm> found = new ArrayList<>(IntStream.range(0, 5)
+        List<AuditLogAlarm> found = new ArrayList<>(IntStream.range(0, 5)
                 .mapToObj(it -> alarm(it, now.minus(Duration.ofDays(9L - it))))
                 .toList());
         found.add(alarm(9, null));
         Checkpoints checkpoints = mock(Checkpoints.class);
         when(checkpoints.alarms()).thenReturn(found);
         SolvedAlarms alarms =
-                new SolvedAlarms(checkpoints, mock(SearchCheck.class), people, jdbc, mock(RecordAlarms.class));
+                new SolvedAlarms(checkpoints, mock(SearchIndexCheck.class), people, jdbc, mock(RecordAlarms.class));
         UUID auditor = community.person("auditor", "AUDITOR");
 
         community.run(auditor, () -> {
-            assertThat(alarms.latest()).extracting(TrailAlarm::seq).containsExactly(4L, 3L, 2L);
-            transaction.executeWithoutResult(status -> new DismissSolvedAlarms(alarms, trail).execute(None.NONE));
+            assertThat(alarms.latest()).extracting(AuditLogAlarm::seq).containsExactly(4L, 3L, 2L);
+            transaction.executeWithoutResult(status -> new DismissSolvedAlarms(alarms, auditLog).execute(None.NONE));
             assertThat(alarms.latest()).isEmpty();
             assertThat(alarms.all()).hasSize(5);
         });
@@ -83,7 +83,7 @@ class SolvedAlarmsIT {
         found.add(alarm(7, now.plus(Duration.ofDays(1))));
         community.run(
                 auditor,
-                () -> assertThat(alarms.latest()).extracting(TrailAlarm::seq).containsExactly(7L));
+                () -> assertThat(alarms.latest()).extracting(AuditLogAlarm::seq).containsExactly(7L));
     }
 
     /** A table told of it before the trail did, which takes that over. */
@@ -94,16 +94,16 @@ class SolvedAlarmsIT {
         when(checkpoints.alarms())
                 .thenReturn(List.of(alarm(1, now.minus(Duration.ofDays(2))), alarm(2, now.plus(Duration.ofDays(1)))));
         SolvedAlarms alarms =
-                new SolvedAlarms(checkpoints, mock(SearchCheck.class), people, jdbc, mock(RecordAlarms.class));
+                new SolvedAlarms(checkpoints, mock(SearchIndexCheck.class), people, jdbc, mock(RecordAlarms.class));
         UUID auditor = community.person("auditor", "AUDITOR");
         jdbc.sql("INSERT INTO upkeep_alarms_put_away (person, until) VALUES (?, ?)")
                 .params(auditor, java.sql.Timestamp.from(now))
                 .update();
-        transaction.executeWithoutResult(status -> alarms.entries().forEach(trail::record));
+        transaction.executeWithoutResult(status -> alarms.entries().forEach(auditLog::record));
 
         community.run(
                 auditor,
-                () -> assertThat(alarms.latest()).extracting(TrailAlarm::seq).containsExactly(2L));
+                () -> assertThat(alarms.latest()).extracting(AuditLogAlarm::seq).containsExactly(2L));
     }
 
     @Test
@@ -117,7 +117,7 @@ class SolvedAlarmsIT {
         Answer.of(mvc, 403, post("/api/audit/alarms/put-away").with(as.person("director")));
     }
 
-    private static TrailAlarm alarm(long seq, Instant solved) {
-        return new TrailAlarm("system", seq, Flaw.CHECKPOINT_DIFFERS, Instant.EPOCH, true, solved, null);
+    private static AuditLogAlarm alarm(long seq, Instant solved) {
+        return new AuditLogAlarm("system", seq, Flaw.CHECKPOINT_DIFFERS, Instant.EPOCH, true, solved, null);
     }
 }

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.audit.Checkpoints.Signer;
-import org.hito.audit.TrailVerifier.Flaw;
-import org.hito.audit.TrailVerifier.Problem;
-import org.hito.audit.TrailVerifier.Verdict;
+import org.hito.audit.AuditLogVerifier.Flaw;
+import org.hito.audit.AuditLogVerifier.Problem;
+import org.hito.audit.AuditLogVerifier.Verdict;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -33,44 +33,44 @@ class AppendedByOwnerTest {
 
     private final AuditStream stream = AuditStream.initiative(UUID.randomUUID());
     private final AuditStream second = AuditStream.initiative(UUID.randomUUID());
-    private OwnedTrail trail;
+    private TamperableAuditLog auditLog;
 
     @BeforeEach
     void begin() {
-        trail = new OwnedTrail(data);
-        trail.record(stream, "one", "two");
-        trail.record(second, "one");
-        trail.checkpoint();
+        auditLog = new TamperableAuditLog(data);
+        auditLog.record(stream, "one", "two");
+        auditLog.record(second, "one");
+        auditLog.checkpoint();
     }
 
     @AfterEach
     void end() {
-        trail.close();
+        auditLog.close();
     }
 
     @Test
     void whatNobodyElseWroteIsQuiet() {
-        trail.record(stream, "three");
-        trail.record(List.of(stream, second));
+        auditLog.record(stream, "three");
+        auditLog.record(List.of(stream, second));
         quiet();
-        trail.start();
-        trail.record(stream, "five");
-        trail.checkpoint();
+        auditLog.start();
+        auditLog.record(stream, "five");
+        auditLog.checkpoint();
         quiet();
     }
 
     @Test
     void anEntryAddedAtTheEndIsNamedByTheNextCheckpoint() {
-        trail.append(stream, "forged");
-        trail.checkpoint();
+        auditLog.append(stream, "forged");
+        auditLog.checkpoint();
         named(3);
     }
 
     @Test
     void itIsNamedByACheckOfEverythingAndStaysNamedTenCheckpointsLater() {
-        trail.record(stream, "three");
-        trail.append(stream, "forged", "forged");
-        assertThat(trail.verdicts())
+        auditLog.record(stream, "three");
+        auditLog.append(stream, "forged", "forged");
+        assertThat(auditLog.verdicts())
                 .flatMap(Verdict::problems)
                 .containsExactly(new Problem(4, Flaw.NOT_SIGNED), new Problem(5, Flaw.NOT_SIGNED));
         later();
@@ -79,9 +79,9 @@ class AppendedByOwnerTest {
 
     @Test
     void itIsNamedAlsoWhereHitoWentOnFromIt() {
-        trail.append(stream, "forged");
-        trail.record(stream, "four", "five");
-        trail.checkpoint();
+        auditLog.append(stream, "forged");
+        auditLog.record(stream, "four", "five");
+        auditLog.checkpoint();
         named(3);
         later();
         named(3);
@@ -90,38 +90,38 @@ class AppendedByOwnerTest {
     @Test
     void aHistoryThatWasMadeUpIsNamed() {
         AuditStream made = AuditStream.initiative(UUID.randomUUID());
-        trail.append(made, "forged");
-        trail.checkpoint();
-        assertThat(trail.alarms())
-                .extracting(TrailAlarm::stream, TrailAlarm::seq, TrailAlarm::flaw)
+        auditLog.append(made, "forged");
+        auditLog.checkpoint();
+        assertThat(auditLog.alarms())
+                .extracting(AuditLogAlarm::stream, AuditLogAlarm::seq, AuditLogAlarm::flaw)
                 .containsExactly(tuple(made.name(), 1L, Flaw.NOT_SIGNED));
     }
 
     @Test
     void aHistoryIsRightAgainOnlyWithoutTheEntry() {
-        List<Map<String, Object>> before = trail.rows(stream);
-        trail.append(stream, "forged");
-        trail.checkpoint();
-        assertThat(trail.verdicts()).filteredOn(Verdict::whole).hasSize(1);
-        trail.putBack(stream, before);
-        assertThat(trail.verdicts()).isNotEmpty().allMatch(Verdict::whole);
-        trail.record(stream, "three");
-        trail.append(stream, "forged");
-        trail.checkpoint();
-        assertThat(trail.alarms()).extracting(TrailAlarm::seq).containsExactly(3L, 4L);
+        List<Map<String, Object>> before = auditLog.rows(stream);
+        auditLog.append(stream, "forged");
+        auditLog.checkpoint();
+        assertThat(auditLog.verdicts()).filteredOn(Verdict::whole).hasSize(1);
+        auditLog.putBack(stream, before);
+        assertThat(auditLog.verdicts()).isNotEmpty().allMatch(Verdict::whole);
+        auditLog.record(stream, "three");
+        auditLog.append(stream, "forged");
+        auditLog.checkpoint();
+        assertThat(auditLog.alarms()).extracting(AuditLogAlarm::seq).containsExactly(3L, 4L);
     }
 
     @Test
     void aSignatureThatWasTakenAwayOrChangedIsMissed() {
-        trail.record(stream, "three");
-        trail.asOwner("DELETE FROM audit_commit WHERE stream = ? AND last = 3", stream.name());
-        trail.record(second, "two");
-        trail.asOwner(
+        auditLog.record(stream, "three");
+        auditLog.asOwner("DELETE FROM audit_commit WHERE stream = ? AND last = 3", stream.name());
+        auditLog.record(second, "two");
+        auditLog.asOwner(
                 "UPDATE audit_commit SET signature = set_byte(signature, 9, 255 - get_byte(signature, 9)) WHERE stream = ? AND last = 2",
                 second.name());
-        trail.checkpoint();
-        assertThat(trail.alarms())
-                .extracting(TrailAlarm::stream, TrailAlarm::seq, TrailAlarm::flaw)
+        auditLog.checkpoint();
+        assertThat(auditLog.alarms())
+                .extracting(AuditLogAlarm::stream, AuditLogAlarm::seq, AuditLogAlarm::flaw)
                 .containsExactlyInAnyOrder(
                         tuple(stream.name(), 3L, Flaw.NOT_SIGNED), tuple(second.name(), 2L, Flaw.NOT_SIGNED));
     }
@@ -129,34 +129,34 @@ class AppendedByOwnerTest {
     /** So that a check of many commits is one of few signatures. */
     @Test
     void theLastSignatureStandsForAllThatACopyWroteWithoutABreak() {
-        trail.record(stream, "three", "four", "five");
-        trail.asOwner("DELETE FROM audit_commit WHERE stream = ? AND last < 5", stream.name());
+        auditLog.record(stream, "three", "four", "five");
+        auditLog.asOwner("DELETE FROM audit_commit WHERE stream = ? AND last < 5", stream.name());
         quiet();
-        trail.record(stream, "six");
-        trail.append(stream, "forged");
-        trail.record(stream, "eight", "nine");
-        trail.checkpoint();
+        auditLog.record(stream, "six");
+        auditLog.append(stream, "forged");
+        auditLog.record(stream, "eight", "nine");
+        auditLog.checkpoint();
         named(7);
     }
 
     @Test
     void whatACheckpointHasSeenNeedsNoSignature() {
-        trail.asOwner("DELETE FROM audit_commit");
-        trail.record(stream, "three");
+        auditLog.asOwner("DELETE FROM audit_commit");
+        auditLog.record(stream, "three");
         quiet();
     }
 
     @Test
     void aCopyThatSomebodyMadeUpIsToldWithItsFirstEntry() {
-        trail.record(stream, "three");
-        trail.checkpoint();
-        assertThat(trail.signers()).hasSize(1);
-        trail.appendAsCopy(other, stream, "forged");
-        trail.verdicts();
-        assertThat(trail.signers()).hasSize(2);
+        auditLog.record(stream, "three");
+        auditLog.checkpoint();
+        assertThat(auditLog.signers()).hasSize(1);
+        auditLog.appendAsCopy(other, stream, "forged");
+        auditLog.verdicts();
+        assertThat(auditLog.signers()).hasSize(2);
         later();
-        trail.start();
-        assertThat(trail.signers())
+        auditLog.start();
+        assertThat(auditLog.signers())
                 .hasSize(2)
                 .extracting(Signer::stream, Signer::seq)
                 .endsWith(tuple(stream.name(), 4L));
@@ -166,11 +166,11 @@ class AppendedByOwnerTest {
     void whatAnEarlierVersionWroteIsTakenOverOnce() throws IOException {
         Path last = CheckpointFiles.newestFirst(data.resolve("checkpoints")).get(0);
         asSignedBefore(last);
-        trail.append(stream, "three", "four");
-        trail.start();
+        auditLog.append(stream, "three", "four");
+        auditLog.start();
         quiet();
-        trail.append(stream, "forged");
-        trail.start();
+        auditLog.append(stream, "forged");
+        auditLog.start();
         named(5);
     }
 
@@ -184,62 +184,62 @@ class AppendedByOwnerTest {
                 now.number(),
                 now.told().at(),
                 now.statement().path("previous").asString(),
-                now.listsAll() ? null : now.whole(),
+                now.listsAll() ? null : now.lastFullNumber(),
                 now.heads(),
                 List.of(),
                 List.of(),
                 false);
         statement.remove("signers");
         files.write(now.number(), statement);
-        trail.asOwner("ALTER TABLE audit_checkpoint DISABLE TRIGGER USER");
-        trail.asOwner("DELETE FROM audit_checkpoint WHERE number = ?", now.number());
+        auditLog.asOwner("ALTER TABLE audit_checkpoint DISABLE TRIGGER USER");
+        auditLog.asOwner("DELETE FROM audit_checkpoint WHERE number = ?", now.number());
     }
 
     @Test
     void aFolderThatWasLostIsOneAlarmAndNoMore() throws IOException {
-        trail.record(stream, "three");
+        auditLog.record(stream, "three");
         FileSystemUtils.deleteRecursively(data.resolve("checkpoints"));
-        trail.record(stream, "four");
-        trail.record(second, "two");
-        trail.checkpoint();
-        trail.record(stream, "five");
-        trail.checkpoint();
-        assertThat(trail.alarms()).extracting(TrailAlarm::flaw).containsExactly(Flaw.CHECKPOINTS_LOST);
-        trail.append(stream, "forged");
-        trail.checkpoint();
-        assertThat(trail.alarms()).extracting(TrailAlarm::flaw).containsExactly(Flaw.CHECKPOINTS_LOST, Flaw.NOT_SIGNED);
+        auditLog.record(stream, "four");
+        auditLog.record(second, "two");
+        auditLog.checkpoint();
+        auditLog.record(stream, "five");
+        auditLog.checkpoint();
+        assertThat(auditLog.alarms()).extracting(AuditLogAlarm::flaw).containsExactly(Flaw.CHECKPOINTS_LOST);
+        auditLog.append(stream, "forged");
+        auditLog.checkpoint();
+        assertThat(auditLog.alarms()).extracting(AuditLogAlarm::flaw).containsExactly(Flaw.CHECKPOINTS_LOST, Flaw.NOT_SIGNED);
     }
 
     /** A row is enough to pretend that one was lost; that takes nobody's eyes off the rest. */
     @Test
     void aCheckpointThatOnlyTheDatabaseKnowsHidesNothing() {
-        trail.append(stream, "forged");
-        trail.asOwner(
+        auditLog.append(stream, "forged");
+        auditLog.asOwner(
                 "INSERT INTO audit_checkpoint SELECT public_key, number + 50, hash, at FROM audit_checkpoint ORDER BY number DESC LIMIT 1");
-        trail.checkpoint();
-        assertThat(trail.alarms()).extracting(TrailAlarm::flaw).containsExactly(Flaw.CHECKPOINTS_LOST, Flaw.NOT_SIGNED);
+        auditLog.checkpoint();
+        assertThat(auditLog.alarms()).extracting(AuditLogAlarm::flaw).containsExactly(Flaw.CHECKPOINTS_LOST, Flaw.NOT_SIGNED);
     }
 
     private void later() {
         for (int i = 0; i < 10; i++) {
-            trail.record(stream, "more");
-            trail.record(second, "more");
-            trail.checkpoint();
+            auditLog.record(stream, "more");
+            auditLog.record(second, "more");
+            auditLog.checkpoint();
         }
-        trail.start();
+        auditLog.start();
     }
 
     private void quiet() {
-        assertThat(trail.verdicts()).isNotEmpty().allMatch(Verdict::whole);
-        trail.checkpoint();
-        assertThat(trail.alarms()).isEmpty();
+        assertThat(auditLog.verdicts()).isNotEmpty().allMatch(Verdict::whole);
+        auditLog.checkpoint();
+        assertThat(auditLog.alarms()).isEmpty();
     }
 
     private void named(long seq) {
-        assertThat(trail.alarms())
-                .extracting(TrailAlarm::stream, TrailAlarm::seq, TrailAlarm::flaw)
+        assertThat(auditLog.alarms())
+                .extracting(AuditLogAlarm::stream, AuditLogAlarm::seq, AuditLogAlarm::flaw)
                 .containsExactly(tuple(stream.name(), seq, Flaw.NOT_SIGNED));
-        assertThat(trail.verdicts())
+        assertThat(auditLog.verdicts())
                 .filteredOn(it -> !it.whole())
                 .singleElement()
                 .satisfies(it -> assertThat(it.problems().get(0)).isEqualTo(new Problem(seq, Flaw.NOT_SIGNED)));

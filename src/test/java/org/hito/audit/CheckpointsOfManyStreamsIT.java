@@ -14,9 +14,9 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import org.hito.audit.TrailVerifier.Flaw;
-import org.hito.audit.TrailVerifier.Problem;
-import org.hito.audit.TrailVerifier.Verdict;
+import org.hito.audit.AuditLogVerifier.Flaw;
+import org.hito.audit.AuditLogVerifier.Problem;
+import org.hito.audit.AuditLogVerifier.Verdict;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -91,7 +91,7 @@ class CheckpointsOfManyStreamsIT extends CheckpointsTest {
         trail.rewrite(still.get(3), 0, "other");
         later(10);
         assertThat(trail.alarms())
-                .extracting(TrailAlarm::stream)
+                .extracting(AuditLogAlarm::stream)
                 .containsExactly(still.get(3).name());
         trail.start();
         assertThat(broken()).containsExactly(still.get(3).name());
@@ -134,9 +134,9 @@ class CheckpointsOfManyStreamsIT extends CheckpointsTest {
         trail.rewrite(stream, 3, "quatro");
         trail.start();
         assertThat(trail.alarms())
-                .extracting(TrailAlarm::stream, TrailAlarm::flaw)
+                .extracting(AuditLogAlarm::stream, AuditLogAlarm::flaw)
                 .containsExactlyInAnyOrder(
-                        org.assertj.core.groups.Tuple.tuple(TrailAlarm.CHECKPOINTS, Flaw.CHECKPOINTS_LOST),
+                        org.assertj.core.groups.Tuple.tuple(AuditLogAlarm.CHECKPOINTS, Flaw.CHECKPOINTS_LOST),
                         org.assertj.core.groups.Tuple.tuple(stream.name(), Flaw.CHECKPOINT_DIFFERS));
     }
 
@@ -162,7 +162,7 @@ class CheckpointsOfManyStreamsIT extends CheckpointsTest {
 
     private List<Long> changed() {
         return trail.verdicts().stream()
-                .filter(it -> it.stream().equals(TrailAlarm.CHECKPOINTS))
+                .filter(it -> it.stream().equals(AuditLogAlarm.CHECKPOINTS))
                 .flatMap(it -> it.problems().stream())
                 .filter(it -> it.flaw() == Flaw.CHECKPOINT_CHANGED)
                 .map(Problem::seq)
@@ -177,7 +177,7 @@ class CheckpointsOfManyStreamsIT extends CheckpointsTest {
         String was = Files.readString(changed);
         Files.writeString(changed, was.replace("\\\"seq\\\":", "\\\"seq\\\":1"));
         assertThat(trail.verdicts())
-                .filteredOn(it -> it.stream().equals(TrailAlarm.CHECKPOINTS))
+                .filteredOn(it -> it.stream().equals(AuditLogAlarm.CHECKPOINTS))
                 .flatMap(Verdict::problems)
                 .containsExactly(new Problem(number, Flaw.CHECKPOINT_CHANGED));
 
@@ -186,11 +186,11 @@ class CheckpointsOfManyStreamsIT extends CheckpointsTest {
         Files.writeString(another, Files.readString(another).replace("\\\"seq\\\":", "\\\"seq\\\":1"));
         trail.start();
         assertThat(flaws()).containsExactly(Flaw.CHECKPOINT_CHANGED, Flaw.CHECKPOINT_CHANGED);
-        assertThat(broken()).containsExactly(TrailAlarm.CHECKPOINTS);
+        assertThat(broken()).containsExactly(AuditLogAlarm.CHECKPOINTS);
 
         Files.writeString(changed, was);
         assertThat(trail.verdicts())
-                .filteredOn(it -> it.stream().equals(TrailAlarm.CHECKPOINTS))
+                .filteredOn(it -> it.stream().equals(AuditLogAlarm.CHECKPOINTS))
                 .flatMap(Verdict::problems)
                 .as("the other one is still changed")
                 .extracting(Problem::seq)

@@ -13,10 +13,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.IntStream;
-import org.hito.audit.TrailVerifier.Flaw;
-import org.hito.audit.TrailVerifier.Problem;
-import org.hito.audit.TrailVerifier.Run;
-import org.hito.audit.TrailVerifier.Verdict;
+import org.hito.audit.AuditLogVerifier.Flaw;
+import org.hito.audit.AuditLogVerifier.Problem;
+import org.hito.audit.AuditLogVerifier.Run;
+import org.hito.audit.AuditLogVerifier.Verdict;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -32,11 +32,11 @@ class CheckpointsTest {
 
     final AuditStream stream = AuditStream.initiative(UUID.randomUUID());
     final AuditStream other = AuditStream.initiative(UUID.randomUUID());
-    OwnedTrail trail;
+    TamperableAuditLog trail;
 
     @BeforeEach
     void begin() {
-        trail = new OwnedTrail(data);
+        trail = new TamperableAuditLog(data);
         trail.record(stream, "one", "two", "three");
         trail.record(other, "one");
     }
@@ -186,7 +186,7 @@ class CheckpointsTest {
         change("{\"x\":1}");
         assertThat(broken()).containsExactly(stream.name());
         trail.start();
-        assertThat(trail.alarms()).extracting(TrailAlarm::stands).containsExactly(false, true);
+        assertThat(trail.alarms()).extracting(AuditLogAlarm::stands).containsExactly(false, true);
     }
 
     @Test
@@ -219,7 +219,7 @@ class CheckpointsTest {
         trail.checkpoint();
         trail.start();
         assertThat(flaws()).containsExactly(Flaw.CHECKPOINTS_LOST);
-        assertThat(broken()).containsExactly(TrailAlarm.CHECKPOINTS);
+        assertThat(broken()).containsExactly(AuditLogAlarm.CHECKPOINTS);
     }
 
     @Test
@@ -288,7 +288,7 @@ class CheckpointsTest {
     private String released(long number, String previous, long seq) {
         JsonMapper json = JsonMapper.builder().build();
         CheckpointFiles files = new CheckpointFiles(data, json);
-        Map<String, Pin> heads = trail.heads();
+        Map<String, StreamHead> heads = trail.heads();
         assertThat(heads.get(stream.name()).seq()).isEqualTo(seq);
         TreeMap<String, Object> statement = SignedCheckpoint.statement(
                 number,
@@ -315,7 +315,7 @@ class CheckpointsTest {
 
     void named(long seq, Flaw flaw) {
         assertThat(trail.alarms())
-                .extracting(TrailAlarm::stream, TrailAlarm::seq, TrailAlarm::flaw)
+                .extracting(AuditLogAlarm::stream, AuditLogAlarm::seq, AuditLogAlarm::flaw)
                 .containsExactly(org.assertj.core.groups.Tuple.tuple(stream.name(), seq, flaw));
         assertThat(broken()).containsExactly(stream.name());
     }
@@ -328,6 +328,6 @@ class CheckpointsTest {
     }
 
     List<Flaw> flaws() {
-        return trail.alarms().stream().map(TrailAlarm::flaw).toList();
+        return trail.alarms().stream().map(AuditLogAlarm::flaw).toList();
     }
 }

@@ -21,7 +21,7 @@ import org.hito.testing.TestPostgres;
 import org.junit.jupiter.api.Test;
 
 /**
- * A column of a table of records is either compared with the audit log, as {@link SpoiledRecordsIT} tests, or listed here as an
+ * A column of a table of records is either compared with the audit log, as {@link RecordTamperingIT} tests, or listed here as an
  * exception that {@code auditing.md} names.
  */
 public class ComparedColumnsTest {
@@ -255,9 +255,9 @@ public class ComparedColumnsTest {
     @Test
     void each_column_of_a_record_is_compared_or_left_out_for_a_reason() throws SQLException {
         Set<String> known = new TreeSet<>(AuditedColumns.all());
-        lines(SpoiledRecordsIT.COMPARED)
+        lines(RecordTamperingIT.COMPARED)
                 .forEach(it -> add(known, it[0].replace("values of ", ""), List.of(it[2].split(" "))));
-        lines(SpoiledRecordsIT.FILLED)
+        lines(RecordTamperingIT.FILLED)
                 .forEach(it -> add(
                         known,
                         it[0],

@@ -7,9 +7,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.audit.TrailVerifier.Flaw;
-import org.hito.audit.TrailVerifier.Problem;
-import org.hito.audit.TrailVerifier.Verdict;
+import org.hito.audit.AuditLogVerifier.Flaw;
+import org.hito.audit.AuditLogVerifier.Problem;
+import org.hito.audit.AuditLogVerifier.Verdict;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -22,8 +22,8 @@ import org.springframework.dao.DataAccessException;
  */
 class EraseValuesTest {
 
-    private static final ErasedWords ANA = new ErasedWords(List.of("Ana Luz", "ana@example.org"), "[borrado]");
-    private static final ErasedWords LUIS = new ErasedWords(List.of("Luis Mora"), "[borrado]");
+    private static final ErasureTerms ANA = new ErasureTerms(List.of("Ana Luz", "ana@example.org"), "[borrado]");
+    private static final ErasureTerms LUIS = new ErasureTerms(List.of("Luis Mora"), "[borrado]");
     private static final Map<String, Object> VALUES = Map.of(
             "about", Map.of("people", List.of("ANA LUZ", "Luis Mora", "Ana Luzardo")),
             "grounds", "Lo pide Ana Luz (ana@example.org).",
@@ -34,59 +34,59 @@ class EraseValuesTest {
     Path data;
 
     private final AuditStream stream = AuditStream.initiative(UUID.randomUUID());
-    private OwnedTrail trail;
+    private TamperableAuditLog auditLog;
 
     @BeforeEach
     void begin() {
-        trail = new OwnedTrail(data);
-        trail.recordAsBefore(stream, VALUES);
-        TrailEntry today = TrailEntry.of(stream, "test.today");
+        auditLog = new TamperableAuditLog(data);
+        auditLog.recordAsBefore(stream, VALUES);
+        AuditEntry today = AuditEntry.of(stream, "test.today");
         for (Map.Entry<String, Object> value : VALUES.entrySet()) {
             today = today.with(value.getKey(), value.getValue());
         }
-        trail.record(today);
-        trail.record(stream, "other");
+        auditLog.record(today);
+        auditLog.record(stream, "other");
     }
 
     @AfterEach
     void end() {
-        trail.close();
+        auditLog.close();
     }
 
     @Test
     void what_is_erased_is_gone_and_all_else_still_proves() {
-        trail.checkpoint();
-        assertThat(trail.erase(ANA))
-                .extracting(EraseValues.Found::seq, EraseValues.Found::fields)
+        auditLog.checkpoint();
+        assertThat(auditLog.erase(ANA))
+                .extracting(EraseValues.Occurrence::seq, EraseValues.Occurrence::fields)
                 .containsExactly(
                         org.assertj.core.groups.Tuple.tuple(1L, List.of("about", "grounds")),
                         org.assertj.core.groups.Tuple.tuple(2L, List.of("about", "grounds")));
         for (long seq = 1; seq <= 2; seq++) {
-            assertThat(trail.values(stream, seq))
+            assertThat(auditLog.values(stream, seq))
                     .isEqualTo(
                             "{\"about\":{\"people\":[\"[borrado]\",\"Luis Mora\",\"Ana Luzardo\"]},"
                                     + "\"grounds\":\"Lo pide [borrado] ([borrado]).\",\"vote\":\"APPROVE\",\"zero\":\"a\\u0000b\"}");
         }
         quiet();
-        assertThat(trail.erase(ANA)).isEmpty();
-        assertThat(trail.erase(LUIS)).as("also where it is told what stays").hasSize(4);
-        assertThat(trail.values(stream, 1)).doesNotContain("Luis").contains("APPROVE");
-        trail.checkpoint();
+        assertThat(auditLog.erase(ANA)).isEmpty();
+        assertThat(auditLog.erase(LUIS)).as("also where it is told what stays").hasSize(4);
+        assertThat(auditLog.values(stream, 1)).doesNotContain("Luis").contains("APPROVE");
+        auditLog.checkpoint();
         quiet();
     }
 
     @Test
     void events_that_stay_keep_their_words() {
-        assertThat(trail.erase(ANA, "test.today"))
-                .extracting(EraseValues.Found::seq)
+        assertThat(auditLog.erase(ANA, "test.today"))
+                .extracting(EraseValues.Occurrence::seq)
                 .containsExactly(1L);
-        assertThat(trail.values(stream, 2)).contains("Ana Luz (");
+        assertThat(auditLog.values(stream, 2)).contains("Ana Luz (");
     }
 
     @Test
     void a_value_that_is_missing_or_changed_without_an_entry_is_named() {
-        trail.erase(ANA);
-        trail.asOwner(
+        auditLog.erase(ANA);
+        auditLog.asOwner(
                 "UPDATE audit_value SET data = replace(data, '([borrado])', '') WHERE stream = ? AND seq <= 2",
                 stream.name());
         named(new Problem(1, Flaw.VALUE_MISSING), new Problem(2, Flaw.VALUE_MISSING));
@@ -94,29 +94,29 @@ class EraseValuesTest {
 
     @Test
     void a_row_that_is_gone_and_a_vote_that_was_changed_are_named() {
-        trail.asOwner(
+        auditLog.asOwner(
                 "UPDATE audit_value SET data = replace(data, 'APPROVE', 'REJECT') WHERE stream = ? AND seq = 2",
                 stream.name());
-        trail.asOwner("DELETE FROM audit_value WHERE stream = ? AND seq = 1", stream.name());
+        auditLog.asOwner("DELETE FROM audit_value WHERE stream = ? AND seq = 1", stream.name());
         named(new Problem(1, Flaw.VALUE_MISSING), new Problem(2, Flaw.DATA_CHANGED));
     }
 
     @Test
     void nothing_is_erased_before_an_entry_says_so() {
-        assertThatThrownBy(() -> trail.asApplication("UPDATE audit_value SET data = '{}'"))
+        assertThatThrownBy(() -> auditLog.asApplication("UPDATE audit_value SET data = '{}'"))
                 .isInstanceOf(DataAccessException.class);
-        assertThatThrownBy(() -> trail.asApplication("SELECT audit_erase(ARRAY['" + stream.name()
+        assertThatThrownBy(() -> auditLog.asApplication("SELECT audit_erase(ARRAY['" + stream.name()
                         + "'], ARRAY[2::bigint], ARRAY[''::bytea], ARRAY['{}'])"))
                 .hasStackTraceContaining("append-only");
         quiet();
     }
 
     private void quiet() {
-        assertThat(trail.alarms()).isEmpty();
-        assertThat(trail.verdicts()).isNotEmpty().allMatch(Verdict::whole);
+        assertThat(auditLog.alarms()).isEmpty();
+        assertThat(auditLog.verdicts()).isNotEmpty().allMatch(Verdict::whole);
     }
 
     private void named(Problem... problems) {
-        assertThat(trail.verdicts().get(0).problems()).containsExactly(problems);
+        assertThat(auditLog.verdicts().get(0).problems()).containsExactly(problems);
     }
 }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import org.hito.audit.Comparison.Row;
-import org.hito.audit.search.EntryWords;
+import org.hito.audit.search.AuditSearchIndex;
 import org.hito.testing.DemoTest;
 import org.hito.testing.Depth;
 import org.hito.testing.TestPostgres;
@@ -43,7 +43,7 @@ class LongHistoriesIT {
     PlatformTransactionManager transactions;
 
     @Autowired
-    EntryWords words;
+    AuditSearchIndex words;
 
     @Value("${spring.datasource.url}")
     String url;
@@ -54,7 +54,7 @@ class LongHistoriesIT {
 
     @BeforeEach
     void everyHistoryIsLong() {
-        words.takeUp();
+        words.indexNewEntries();
         narrow = new RecordCheck(records, alarms, jdbc, json, transactions, 0);
         firm = jdbc.queryForObject(
                 """
@@ -105,7 +105,7 @@ class LongHistoriesIT {
         try {
             assertThat(narrow.on(page)).isEmpty();
         } finally {
-            words.takeUp();
+            words.indexNewEntries();
         }
     }
 

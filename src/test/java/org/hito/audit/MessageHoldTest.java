@@ -81,7 +81,7 @@ class MessageHoldTest {
 
     @Test
     void checkpointsAreMadeButNotSentUntilAnotherInstanceConfirms(
-            @Autowired CheckpointClock clock, @Autowired Checkpoints checkpoints, ApplicationEvents events) {
+            @Autowired CheckpointScheduler clock, @Autowired Checkpoints checkpoints, ApplicationEvents events) {
         int before = checkpoints.files().size();
         clock.next();
         hold.followOtherInstances();

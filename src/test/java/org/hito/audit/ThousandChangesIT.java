@@ -17,8 +17,8 @@ import java.util.Random;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.hito.assurance.proof.UnpackedProof;
-import org.hito.audit.TrailVerifier.Verdict;
-import org.hito.audit.commit.KeptKey;
+import org.hito.audit.AuditLogVerifier.Verdict;
+import org.hito.audit.commit.CachedSigningKey;
 import org.hito.platform.Actor;
 import org.hito.testing.As;
 import org.hito.testing.DemoTest;
@@ -112,26 +112,26 @@ class ThousandChangesIT {
     private final class Look {
 
         private final JdbcTemplate owner;
-        private final KeptKey key;
+        private final CachedSigningKey key;
         private final Checkpoints checkpoints;
         private final AuditStream stream = AuditStream.body(UUID.randomUUID());
 
         Look(TransactionTemplate transaction, JdbcTemplate owner, Path to) throws IOException {
             FileSystemUtils.copyRecursively(data.resolve("checkpoints"), to.resolve("checkpoints"));
             this.owner = owner;
-            this.key = new KeptKey(to);
-            this.checkpoints = new Checkpoints(to, new HeadLog(to), owner, transaction, json, clock);
+            this.key = new CachedSigningKey(to);
+            this.checkpoints = new Checkpoints(to, new StreamHeadLog(to), owner, transaction, json, clock);
         }
 
         List<Verdict> verify() {
-            return new TrailVerifier(owner, json, checkpoints, clock).verifyAll();
+            return new AuditLogVerifier(owner, json, checkpoints, clock).verifyAll();
         }
 
         void tenCheckpoints() {
             for (int i = 0; i < 10; i++) {
                 new ChainWriter(owner, key)
-                        .append(List.of(new ChainedTrail.Pending(
-                                TrailEntry.of(stream, "test.later"), Actor.PROCESS, clock.instant())));
+                        .append(List.of(new ChainedAuditLog.Pending(
+                                AuditEntry.of(stream, "test.later"), Actor.PROCESS, clock.instant())));
                 checkpoints.make();
             }
         }
@@ -157,14 +157,14 @@ class ThousandChangesIT {
         int[] count = {0, 0};
         while (count[0] < IN_THE_TRAIL) {
             undone((transaction, owner) -> {
-                List<SpoiledTrail.Change> changes = new SpoiledTrail(owner, random).change();
+                List<AuditLogTampering.Change> changes = new AuditLogTampering(owner, random).change();
                 Look look = new Look(transaction, owner, folder.resolve("" + count[1]++));
                 for (String when : List.of("at once", "later")) {
                     List<Verdict> found = look.verify();
                     changes.stream().filter(it -> !it.named(found)).forEach(it -> unnamed.add(when + " " + it));
                     assertThat(found.stream().filter(it -> !it.whole()).map(Verdict::stream))
                             .isSubsetOf(changes.stream()
-                                    .map(SpoiledTrail.Change::stream)
+                                    .map(AuditLogTampering.Change::stream)
                                     .toList());
                     look.tenCheckpoints();
                 }

@@ -24,17 +24,17 @@ import javax.sql.DataSource;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.text.PDFTextStripper;
 import org.hito.assurance.proof.UnpackedProof;
-import org.hito.audit.AnotherCopy;
+import org.hito.audit.SecondInstance;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Checkpoints;
 import org.hito.audit.Difference;
 import org.hito.audit.RecordCheck;
-import org.hito.audit.TrailAlarm;
-import org.hito.audit.TrailEntry;
-import org.hito.audit.TrailVerifier;
-import org.hito.audit.TrailVerifier.Verdict;
-import org.hito.audit.record.EarlierRecords;
-import org.hito.audit.record.SearchCheck;
+import org.hito.audit.AuditLogAlarm;
+import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLogVerifier;
+import org.hito.audit.AuditLogVerifier.Verdict;
+import org.hito.audit.record.PastRecordCheck;
+import org.hito.audit.record.SearchIndexCheck;
 import org.hito.platform.Cursor;
 import org.hito.platform.Sha256;
 import org.hito.testing.Answer;
@@ -73,16 +73,16 @@ class TamperedDatabaseIT {
     RecordCheck records;
 
     @Autowired
-    EarlierRecords earlier;
+    PastRecordCheck earlier;
 
     @Autowired
-    SearchCheck search;
+    SearchIndexCheck search;
 
     @Autowired
     Checkpoints checkpoints;
 
     @Autowired
-    TrailVerifier verifier;
+    AuditLogVerifier verifier;
 
     @Autowired
     DataSource database;
@@ -100,7 +100,7 @@ class TamperedDatabaseIT {
     void a_an_untouched_community_is_quiet() throws Exception {
         checkpoints.make();
         assertThat(records.compare()).isEmpty();
-        earlier.look(Duration.ofSeconds(Depth.of(0, 3)));
+        earlier.check(Duration.ofSeconds(Depth.of(0, 3)));
         assertThat(earlier.last()).isEmpty();
         assertThat(verifier.verifyAll()).isNotEmpty().allMatch(Verdict::whole);
         assertThat(checkpoints.alarms()).isEmpty();
@@ -370,8 +370,8 @@ class TamperedDatabaseIT {
         page("auditor", "/audit");
         checkpoints.make();
         assertThat(checkpoints.alarms())
-                .filteredOn(TrailAlarm::stands)
-                .extracting(TrailAlarm::stream)
+                .filteredOn(AuditLogAlarm::stands)
+                .extracting(AuditLogAlarm::stream)
                 .containsExactly(stream);
         String name =
                 asOwner(List.of(), "SELECT name FROM initiative WHERE '%s' = 'initiative:' || id".formatted(stream));
@@ -384,7 +384,7 @@ class TamperedDatabaseIT {
     @Test
     void a_whoever_makes_up_a_copy_of_hito_is_told_to_those_who_can_ask(@TempDir Path folder) throws Exception {
         assertThat(page("auditor", "/")).doesNotContain("met-title");
-        new AnotherCopy(folder, database).write(TrailEntry.of(AuditStream.SYSTEM, "audit.read"));
+        new SecondInstance(folder, database).write(AuditEntry.of(AuditStream.SYSTEM, "audit.read"));
         checkpoints.make();
 
         String seq = asOwner(List.of(), "SELECT seq FROM audit_stream WHERE name = 'system'");
@@ -428,7 +428,7 @@ class TamperedDatabaseIT {
         }
         assertThat(checkpoints.alarms())
                 .extracting(
-                        TrailAlarm::stream, it -> "" + it.seq(), it -> it.flaw().name())
+                        AuditLogAlarm::stream, it -> "" + it.seq(), it -> it.flaw().name())
                 .contains(tuple(stream, seq, "NOT_SIGNED"));
         assertThat(page("auditor", "/audit/verification"))
                 .contains("No lo escribió Hito", "Instancias que escriben en el historial");
@@ -626,7 +626,7 @@ class TamperedDatabaseIT {
         assertThat(page("auditor", page)).doesNotContain("En el historial figura");
         assertThat(page("auditor", page + "?at=" + changed[1])).contains("En el historial figura", "Ver el registro");
 
-        earlier.look(LocalDate.parse(changed[1]));
+        earlier.check(LocalDate.parse(changed[1]));
         assertThat(earlier.last())
                 .singleElement()
                 .satisfies(it -> assertThat(it.path()).isEqualTo(page + "?at=" + changed[1]))
@@ -637,7 +637,7 @@ class TamperedDatabaseIT {
                         "UPDATE hito_was.council_round w SET text = was.text FROM was WHERE w.id = was.id AND w.row_since = was.row_since",
                         "DROP TABLE was"),
                 "SELECT 1");
-        earlier.look(Duration.ZERO);
+        earlier.check(Duration.ZERO);
         assertThat(earlier.last()).isEmpty();
         assertThat(page("auditor", page + "?at=" + changed[1])).doesNotContain("En el historial figura");
     }
@@ -662,7 +662,7 @@ class TamperedDatabaseIT {
                         "UPDATE hito_was.council_round w SET text = was.text FROM was WHERE w.id = was.id AND w.row_since = was.row_since",
                         "DROP TABLE was"),
                 "SELECT 1");
-        earlier.look(Duration.ZERO);
+        earlier.check(Duration.ZERO);
         assertThat(earlier.last()).isEmpty();
     }
 
@@ -831,7 +831,7 @@ class TamperedDatabaseIT {
                     .contains("differences-title", "Búsqueda de registros", entry);
             assertThat(records.last()).extracting(Difference::kind).containsExactly("search");
 
-            search.putRight();
+            search.repair();
             assertThat(page("auditor", refusals)).contains(entry);
             assertThat(page("auditor", "/audit/verification"))
                     .doesNotContain("differences-title")
@@ -865,7 +865,7 @@ class TamperedDatabaseIT {
                         "UPDATE hito_was.initiative SET status = 'CLOSED' WHERE ctid = (SELECT place FROM was)"),
                 "SELECT day FROM was");
         assertThat(records.compare()).isEmpty();
-        earlier.look(LocalDate.parse(day));
+        earlier.check(LocalDate.parse(day));
         assertThat(earlier.last())
                 .extracting(Difference::kind, Difference::field, Difference::table)
                 .containsExactly(tuple("initiative", "phase", "CLOSED"));
@@ -874,7 +874,7 @@ class TamperedDatabaseIT {
                         "UPDATE hito_was.initiative w SET status = 'IN_CREATION' FROM was WHERE w.id = was.id AND w.row_since = was.row_since",
                         "DROP TABLE was"),
                 "SELECT 1");
-        earlier.look(Duration.ZERO);
+        earlier.check(Duration.ZERO);
         assertThat(earlier.last()).isEmpty();
     }
 

@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.hito.audit.HistoryEntry;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditEntry;
 import org.hito.council.rule.Outcome;
 import org.hito.platform.Actor;
 import org.hito.testing.HitoTest;
@@ -92,7 +92,7 @@ class EntryReadingTest {
         Set<String> unsaid = new TreeSet<>();
         Set<Class<?>> seen = new HashSet<>();
         for (JavaClass writing : MainClasses.read()) {
-            if (calls(writing, "with").noneMatch(it -> it.isEquivalentTo(TrailEntry.class))) {
+            if (calls(writing, "with").noneMatch(it -> it.isEquivalentTo(AuditEntry.class))) {
                 continue;
             }
             List<String> keys = keys(writing);

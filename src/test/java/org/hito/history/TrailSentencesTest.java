@@ -45,7 +45,7 @@ class TrailSentencesTest {
                     .map(TrailSentencesTest::read)
                     .filter(source -> source.contains("Trail.of(")
                             || source.contains("TrailEntry.of(")
-                            || source.contains("import org.hito.audit.TrailEntry"))
+                            || source.contains("import org.hito.audit.AuditEntry"))
                     .forEach(source -> {
                         Matcher found = EVENT.matcher(source);
                         while (found.find()) {

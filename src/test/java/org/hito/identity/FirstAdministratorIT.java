@@ -19,7 +19,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.identity.FirstAdministrator.Claim;
 import org.hito.platform.MovableClock;
 import org.hito.platform.NotFound;
@@ -65,7 +65,7 @@ class FirstAdministratorIT {
     TransactionTemplate transaction;
 
     @Autowired
-    Trail trail;
+    AuditLog auditLog;
 
     @Autowired
     MovableClock clock;
@@ -134,7 +134,7 @@ class FirstAdministratorIT {
 
     @Test
     void peopleOfTheDemonstrationNeverEnterOutsideOfIt() {
-        DemoPeople demo = new DemoPeople(people, jdbc, transaction, trail, clock);
+        DemoPeople demo = new DemoPeople(people, jdbc, transaction, auditLog, clock);
         demo.run(null);
         assertThat(signIn.byPassword("director", "hito-demo", "10.1.0.5")).isEmpty();
         assertThat(first.isOpen()).isTrue();

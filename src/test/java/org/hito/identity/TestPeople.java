@@ -4,8 +4,8 @@ import java.time.Clock;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.springframework.boot.test.context.TestComponent;
 import org.springframework.security.crypto.bcrypt.BCryptPasswordEncoder;
 import org.springframework.security.crypto.password.PasswordEncoder;
@@ -21,13 +21,13 @@ public class TestPeople {
     private final PersonRepository people;
     private final Clock clock;
     private final TransactionTemplate transaction;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    TestPeople(PersonRepository people, Clock clock, TransactionTemplate transaction, Trail trail) {
+    TestPeople(PersonRepository people, Clock clock, TransactionTemplate transaction, AuditLog auditLog) {
         this.people = people;
         this.clock = clock;
         this.transaction = transaction;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     /** The person of that username; one that is not there yet is made, with the role it has in the demonstration. */
@@ -55,7 +55,7 @@ public class TestPeople {
             people.save(person);
             // a role that the trail does not tell of counts as slipped in
             Set.of(roles)
-                    .forEach(role -> trail.record(TrailEntry.of(AuditStream.SYSTEM, "identity.role-given")
+                    .forEach(role -> auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "identity.role-given")
                             .with("person", person.view().id().toString())
                             .with("name", username)
                             .with("role", role.name())));

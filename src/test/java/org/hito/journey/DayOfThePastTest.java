@@ -18,7 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Checkpoints;
-import org.hito.audit.TrailVerifier;
+import org.hito.audit.AuditLogVerifier;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.platform.CommunityCalendar;
@@ -65,7 +65,7 @@ class DayOfThePastTest {
     Checkpoints checkpoints;
 
     @Autowired
-    TrailVerifier verifier;
+    AuditLogVerifier verifier;
 
     private Stage stage;
     private LocalDate before;

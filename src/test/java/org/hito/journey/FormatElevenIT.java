@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.hito.audit.record.EarlierRecords;
+import org.hito.audit.record.PastRecordCheck;
 import org.hito.platform.Sha256;
 import org.hito.testing.WebhookReceiver;
 import org.junit.jupiter.api.AfterAll;
@@ -94,9 +94,9 @@ class FormatElevenIT extends ReleasedData {
     @Test
     void theRecordsMatchTheAuditLog() {
         assertThat(get("auditor", "/api/audit/records")).isEmpty();
-        EarlierRecords earlier = context.getBean(EarlierRecords.class);
+        PastRecordCheck earlier = context.getBean(PastRecordCheck.class);
         for (int daysAgo : List.of(1, 200)) {
-            earlier.look(LocalDate.now(clock).minusDays(daysAgo));
+            earlier.check(LocalDate.now(clock).minusDays(daysAgo));
         }
         assertThat(earlier.last()).isEmpty();
         assertThat(get("auditor", "/api/audit/alarms?state=ALL")).isEmpty();

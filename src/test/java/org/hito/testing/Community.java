@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.Supplier;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.council.body.BodyKind;
 import org.hito.council.body.FirmPost;
 import org.hito.council.body.Position;
@@ -38,7 +38,7 @@ public class Community {
     private final CurrentActor currentActor;
     private final TransactionTemplate transaction;
     private final ActorRegister register;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final Clock clock;
     private final CouncilCommands councils;
 
@@ -47,14 +47,14 @@ public class Community {
             CurrentActor currentActor,
             TransactionTemplate transaction,
             ActorRegister register,
-            Trail trail,
+            AuditLog auditLog,
             Clock clock,
             CouncilCommands councils) {
         this.jdbc = jdbc;
         this.currentActor = currentActor;
         this.transaction = transaction;
         this.register = register;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.clock = clock;
         this.councils = councils;
     }
@@ -113,7 +113,7 @@ public class Community {
                         .params(id, role)
                         .update();
                 // a role that the trail does not tell of counts as slipped in
-                trail.record(TrailEntry.of(AuditStream.SYSTEM, "identity.role-given")
+                auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "identity.role-given")
                         .with("person", id.toString())
                         .with("name", name)
                         .with("role", role));

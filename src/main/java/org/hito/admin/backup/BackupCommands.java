@@ -3,8 +3,8 @@ package org.hito.admin.backup;
 import com.zaxxer.hikari.HikariDataSource;
 import java.nio.file.Path;
 import java.util.List;
-import org.hito.audit.JoinedCopy;
-import org.hito.audit.RestoredTrail;
+import org.hito.audit.JoinInstance;
+import org.hito.audit.RestoredAuditLog;
 import org.hito.identity.AdministratorReset;
 import org.hito.platform.backup.BackupContents;
 import org.hito.platform.backup.BackupPlace;
@@ -74,7 +74,7 @@ public final class BackupCommands {
     public String holdMessages() {
         try (DatabaseOfSettings database = DatabaseOfSettings.open(settings);
                 HikariDataSource source = RestoreBackup.source(database.owned())) {
-            new RestoredTrail(DatabaseOfSettings.data(settings), source, null)
+            new RestoredAuditLog(DatabaseOfSettings.data(settings), source, null)
                     .holdMessages(System.getProperty("user.name", ""));
             return RestoreBackup.HELD + " If Hito is running on this database, restart it.";
         }
@@ -96,7 +96,7 @@ public final class BackupCommands {
         Path data = DatabaseOfSettings.data(settings);
         try (DatabaseOfSettings database = DatabaseOfSettings.open(settings);
                 HikariDataSource source = RestoreBackup.source(database.owned())) {
-            return new JoinedCopy(data, source)
+            return new JoinInstance(data, source)
                     .join(System.getProperty("user.name", ""))
                     .map(it ->
                             "This instance keeps checkpoints in %s from number %d on; %d that were newer than a restored backup were moved aside."

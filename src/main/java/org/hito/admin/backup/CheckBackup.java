@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import org.hito.audit.Difference;
-import org.hito.audit.RestoredTrail;
+import org.hito.audit.RestoredAuditLog;
 import org.hito.platform.Sha256;
 import org.hito.platform.backup.BackupContents;
 import org.hito.platform.backup.BackupFile;
@@ -34,7 +34,7 @@ final class CheckBackup {
                 Verification verification = new Verification(new LoadBackup(database).onTrial(file));
                 file.unpackCheckpoints(folder);
                 try (HikariDataSource source = RestoreBackup.source(database)) {
-                    verification.auditLog(new RestoredTrail(folder, source, null).broken());
+                    verification.auditLog(new RestoredAuditLog(folder, source, null).broken());
                     verification.records(source, folder, settings, it -> contents.sharesEvidence() && leftEmpty(it));
                 }
                 result.set(verification);

@@ -5,8 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
-import org.hito.audit.RestoredTrail;
-import org.hito.audit.RestoredTrail.Lost;
+import org.hito.audit.RestoredAuditLog;
+import org.hito.audit.RestoredAuditLog.Lost;
 import org.hito.platform.backup.BackupContents;
 import org.hito.platform.backup.BackupFile;
 import org.hito.platform.backup.LoadBackup;
@@ -64,10 +64,10 @@ final class RestoreBackup {
     private Outcome verifyAndRecord(
             BackupContents contents, Verification verification, OwnedDatabase database, Path folder) {
         try (HikariDataSource source = source(database)) {
-            RestoredTrail trail = new RestoredTrail(folder, source, DatabaseOfSettings.data(settings));
-            verification.auditLog(trail.broken());
+            RestoredAuditLog auditLog = new RestoredAuditLog(folder, source, DatabaseOfSettings.data(settings));
+            verification.auditLog(auditLog.broken());
             verification.records(source, folder, settings, difference -> false);
-            Lost lost = trail.tell(contents.at(), contents.checkpoint(), System.getProperty("user.name", ""), live);
+            Lost lost = auditLog.tell(contents.at(), contents.checkpoint(), System.getProperty("user.name", ""), live);
             return verification.passed()
                     ? new Outcome(
                             true,

@@ -7,8 +7,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.hito.audit.Difference;
-import org.hito.audit.TrailAlarm;
-import org.hito.audit.TrailVerifier.Verdict;
+import org.hito.audit.AuditLogAlarm;
+import org.hito.audit.AuditLogVerifier.Verdict;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.NestedExceptionUtils;
@@ -36,7 +36,7 @@ final class Verification {
         for (Verdict verdict : broken) {
             var first = verdict.problems().get(0);
             problems.add(
-                    verdict.stream().equals(TrailAlarm.CHECKPOINTS)
+                    verdict.stream().equals(AuditLogAlarm.CHECKPOINTS)
                             ? "Checkpoints are missing or were changed (%s), so they do not prove the audit log."
                                     .formatted(first.flaw())
                             : "The audit log %s is not intact at entry %d (%s)."

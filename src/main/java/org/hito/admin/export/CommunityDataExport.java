@@ -13,8 +13,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicReference;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.identity.erasure.DataErased;
@@ -60,7 +60,7 @@ public class CommunityDataExport {
     private final StandingErasures erasures;
     private final DataExportWriter write;
     private final People people;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final TransactionTemplate transaction;
     private final Clock clock;
     private final ExecutorService writer = Executors.newSingleThreadExecutor(work -> {
@@ -73,13 +73,13 @@ public class CommunityDataExport {
             DataExportWriter write,
             StandingErasures erasures,
             People people,
-            Trail trail,
+            AuditLog auditLog,
             TransactionTemplate transaction,
             Clock clock) {
         this.erasures = erasures;
         this.write = write;
         this.people = people;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.transaction = transaction;
         this.clock = clock;
     }
@@ -184,7 +184,7 @@ public class CommunityDataExport {
     }
 
     private void record(String event) {
-        transaction.executeWithoutResult(status -> trail.record(TrailEntry.of(AuditStream.SYSTEM, event)));
+        transaction.executeWithoutResult(status -> auditLog.record(AuditEntry.of(AuditStream.SYSTEM, event)));
     }
 
     private void drop(Prepared there) {

@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.hito.audit.ErasedWords;
+import org.hito.audit.ErasureTerms;
 import org.hito.identity.ForgetPerson;
 import org.hito.identity.erasure.ErasablePeople;
 import org.hito.identity.erasure.KeptFor;
@@ -63,7 +63,7 @@ class AccountsToErase implements ErasablePeople {
                         ORDER BY address
                         """)
                 .param("id", id.toString())
-                .param("mark", ErasedWords.MARK)
+                .param("mark", ErasureTerms.MARK)
                 .query(String.class)
                 .list();
     }

@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.hito.admin.SolvedAlarms;
 import org.hito.audit.RecordAlarm;
-import org.hito.audit.TrailAlarm;
+import org.hito.audit.AuditLogAlarm;
 import org.hito.platform.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -87,7 +87,7 @@ class SolvedAlarmApi {
                 alarm.kind());
     }
 
-    private AlarmJson json(TrailAlarm alarm) {
+    private AlarmJson json(AuditLogAlarm alarm) {
         Instant solved = alarm.mended();
         return new AlarmJson(
                 alarm.stream(),

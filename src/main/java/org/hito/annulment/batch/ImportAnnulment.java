@@ -11,7 +11,7 @@ import org.hito.annulment.Annullable;
 import org.hito.annulment.Annulments;
 import org.hito.annulment.AnyRecords;
 import org.hito.annulment.KeptRecord;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditEntry;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 import org.hito.platform.web.Moments;
@@ -134,7 +134,7 @@ public class ImportAnnulment implements Annullable<ImportBatch> {
             from = to;
         }
         batches.forgetReplacedValues(batch.id());
-        TrailEntry entry = ImportBatchRecords.entry(ImportBatchRecords.ANNULLED, batch)
+        AuditEntry entry = ImportBatchRecords.entry(ImportBatchRecords.ANNULLED, batch)
                 .with("reversed", items.size() - kept)
                 .with("kept", kept);
         annulments.add(type(), batch.id(), grounds, null, entry);

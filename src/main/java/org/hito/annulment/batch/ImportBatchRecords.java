@@ -2,11 +2,11 @@ package org.hito.annulment.batch;
 
 import java.util.List;
 import org.hito.annulment.Annulments;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditEntry;
 import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
-import org.hito.audit.record.TrailedRows;
+import org.hito.audit.record.AuditedRows;
 import org.springframework.stereotype.Component;
 
 /** Declares confirmed imports. */
@@ -19,14 +19,14 @@ class ImportBatchRecords implements RecordDeclaration {
     private static final String BATCH = "batch";
     private static final String PAGE = "/confirmed-imports/{id}";
 
-    private final TrailedRows rows;
+    private final AuditedRows rows;
 
-    ImportBatchRecords(TrailedRows rows) {
+    ImportBatchRecords(AuditedRows rows) {
         this.rows = rows;
     }
 
-    static TrailEntry entry(String event, ImportBatch batch) {
-        return TrailEntry.of(batch.stream(), event)
+    static AuditEntry entry(String event, ImportBatch batch) {
+        return AuditEntry.of(batch.stream(), event)
                 .with(BATCH, batch.id().toString())
                 .with("importKind", batch.kind())
                 .with("file", batch.fileName());

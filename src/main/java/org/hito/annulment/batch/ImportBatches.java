@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.annulment.Annulments;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.Rows;
 import org.jspecify.annotations.Nullable;
@@ -38,13 +38,13 @@ public class ImportBatches {
     private static final Rows<ImportBatch> ROW = Rows.of(ImportBatch.class);
 
     private final JdbcClient jdbc;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final CurrentActor actor;
     private final Clock clock;
 
-    ImportBatches(JdbcClient jdbc, Trail trail, CurrentActor actor, Clock clock) {
+    ImportBatches(JdbcClient jdbc, AuditLog auditLog, CurrentActor actor, Clock clock) {
         this.jdbc = jdbc;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.actor = actor;
         this.clock = clock;
     }
@@ -59,7 +59,7 @@ public class ImportBatches {
                 .param(initiative)
                 .params(name, batch.person(), Timestamp.from(batch.at()))
                 .update();
-        trail.record(ImportBatchRecords.entry(ImportBatchRecords.CONFIRMED, batch));
+        auditLog.record(ImportBatchRecords.entry(ImportBatchRecords.CONFIRMED, batch));
         return batch;
     }
 

@@ -5,7 +5,7 @@ import java.time.LocalDate;
 import java.util.Objects;
 import java.util.UUID;
 import org.hito.assessment.questionnaire.Questionnaire;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
@@ -51,7 +51,7 @@ public class AddGapTodo
     private final FormCommands forms;
     private final InitiativeLocks locks;
     private final AnswerTexts texts;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final CurrentActor actor;
     private final CommunityCalendar calendar;
 
@@ -62,7 +62,7 @@ public class AddGapTodo
             FormCommands forms,
             InitiativeLocks locks,
             AnswerTexts texts,
-            Trail trail,
+            AuditLog auditLog,
             CurrentActor actor,
             CommunityCalendar calendar) {
         this.assessor = assessor;
@@ -71,7 +71,7 @@ public class AddGapTodo
         this.forms = forms;
         this.locks = locks;
         this.texts = texts;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.actor = actor;
         this.calendar = calendar;
     }
@@ -128,7 +128,7 @@ public class AddGapTodo
         Todo todo = forms.submit(AddTodo.class, it.initiative.id(), form);
         Gaps.Gap gap = new Gaps.Gap(UUID.randomUUID(), it.questionnaire.id(), it.item.id(), todo);
         gaps.add(gap);
-        trail.record(GapRecords.TYPE.entry(GapRecords.ASSIGNED, gap));
+        auditLog.record(GapRecords.TYPE.entry(GapRecords.ASSIGNED, gap));
         return todo;
     }
 

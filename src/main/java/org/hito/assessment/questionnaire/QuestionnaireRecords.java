@@ -7,7 +7,7 @@ import org.hito.audit.record.PageContent;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
-import org.hito.audit.record.TrailedRows;
+import org.hito.audit.record.AuditedRows;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.springframework.stereotype.Component;
@@ -28,10 +28,10 @@ class QuestionnaireRecords implements RecordDeclaration {
 
     private static final String NAME = "questionnaire";
 
-    private final TrailedRows rows;
+    private final AuditedRows rows;
     private final People people;
 
-    QuestionnaireRecords(TrailedRows rows, People people) {
+    QuestionnaireRecords(AuditedRows rows, People people) {
         this.rows = rows;
         this.people = people;
     }

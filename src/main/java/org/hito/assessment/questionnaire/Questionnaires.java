@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.identity.People;
@@ -52,14 +52,14 @@ public class Questionnaires implements SubjectLoader<QuestionnaireSummary> {
     private final JdbcClient jdbc;
     private final SourceTables tables;
     private final People people;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final MessageSource texts;
 
-    Questionnaires(JdbcClient jdbc, SourceTables tables, People people, Trail trail, MessageSource texts) {
+    Questionnaires(JdbcClient jdbc, SourceTables tables, People people, AuditLog auditLog, MessageSource texts) {
         this.jdbc = jdbc;
         this.tables = tables;
         this.people = people;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.texts = texts;
     }
 
@@ -165,7 +165,7 @@ public class Questionnaires implements SubjectLoader<QuestionnaireSummary> {
                 .params(values)
                 .query()
                 .singleRow();
-        trail.record(new TrailEntry(AuditStream.SYSTEM, event, fields, null, Map.of()));
+        auditLog.record(new AuditEntry(AuditStream.SYSTEM, event, fields, null, Map.of()));
     }
 
     private static String shipped(String name) {

@@ -5,7 +5,7 @@ import java.util.List;
 import org.hito.audit.Difference;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
-import org.hito.audit.record.SearchCheck;
+import org.hito.audit.record.SearchIndexCheck;
 import org.hito.history.ListsBesideTrail;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -29,7 +29,7 @@ class HiddenRedFlags implements RecordDeclaration, ListsBesideTrail {
     }
 
     public List<Difference> others(@Nullable String page) {
-        return page == null ? look.hidden().stream().map(SearchCheck::hidden).toList() : List.of();
+        return page == null ? look.hidden().stream().map(SearchIndexCheck::hidden).toList() : List.of();
     }
 
     @Override

@@ -5,8 +5,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.hito.audit.History.Place;
-import org.hito.audit.record.SearchCheck;
+import org.hito.audit.History.EntryRef;
+import org.hito.audit.record.SearchIndexCheck;
 import org.hito.platform.CommunityCalendar;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -78,13 +78,13 @@ class RedFlagScanner {
 
     private final JdbcClient jdbc;
     private final CommunityCalendar calendar;
-    private final SearchCheck search;
+    private final SearchIndexCheck search;
     private final TransactionTemplate transaction;
 
     /** Earlier versions may have known fewer red flags, so none is reported as hidden before the first full scan. */
     private volatile boolean complete;
 
-    RedFlagScanner(JdbcClient jdbc, CommunityCalendar calendar, SearchCheck search, TransactionTemplate transaction) {
+    RedFlagScanner(JdbcClient jdbc, CommunityCalendar calendar, SearchIndexCheck search, TransactionTemplate transaction) {
         this.jdbc = jdbc;
         this.calendar = calendar;
         this.search = search;
@@ -106,9 +106,9 @@ class RedFlagScanner {
 
     /** Rescans all entries. Red flags that were deleted from the list are reported before they are restored. */
     void scanAll(Duration atMost) {
-        List<Place> hidden = hidden();
+        List<EntryRef> hidden = hidden();
         if (!hidden.isEmpty()) {
-            transaction.executeWithoutResult(status -> search.tell(hidden));
+            transaction.executeWithoutResult(status -> search.logHidden(hidden));
         }
         jdbc.sql(
                         "UPDATE portfolio_clue_looked l SET seq = s.seq FROM audit_stream s WHERE s.name = l.stream AND l.seq > s.seq")
@@ -117,13 +117,13 @@ class RedFlagScanner {
     }
 
     /** The red flags in scanned entries that are missing from the stored list. */
-    List<Place> hidden() {
+    List<EntryRef> hidden() {
         return complete
                 ? jdbc.sql(HIDDEN.formatted(found(LASTING.keySet(), LASTING)))
                         // one extra day, in case the time zone was different then
                         .param("back", RedFlag.DAYS_BACK + 1)
                         .param("zone", calendar.zone().getId())
-                        .query((row, n) -> new Place(row.getString(1), row.getLong(2)))
+                        .query((row, n) -> new EntryRef(row.getString(1), row.getLong(2)))
                         .list()
                 : List.of();
     }

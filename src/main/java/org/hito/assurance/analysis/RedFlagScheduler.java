@@ -30,7 +30,7 @@ class RedFlagScheduler {
         look.scanNew(HOUR);
     }
 
-    @Scheduled(initialDelayString = "#{@wholeLooks.first(0)}", fixedDelayString = "1h")
+    @Scheduled(initialDelayString = "#{@fullCheckSchedule.first(0)}", fixedDelayString = "1h")
     void onceADay() {
         LocalDate today = calendar.today();
         if (!today.equals(all)) {

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.hito.audit.History;
-import org.hito.audit.History.Place;
+import org.hito.audit.History.EntryRef;
 import org.hito.history.InitiativeHistory;
 import org.hito.history.InitiativeHistory.Told;
 import org.hito.history.TrailDesk;
@@ -63,7 +63,7 @@ public class RedFlags {
     @Schema(name = "ClueFirm")
     public record Firm(String name, boolean registered) {}
 
-    private record Row(Place place, Instant at, @Nullable Place before, @Nullable String day, @Nullable Firm firm) {}
+    private record Row(EntryRef place, Instant at, @Nullable EntryRef before, @Nullable String day, @Nullable Firm firm) {}
 
     private final TrailDesk desk;
     private final RedFlagScanner look;
@@ -121,10 +121,10 @@ public class RedFlags {
         List<Row> rows = sql.query((row, n) -> {
                     String stream = row.getString("stream");
                     long other = row.getLong("other");
-                    Place before = row.wasNull() ? null : new Place(stream, other);
+                    EntryRef before = row.wasNull() ? null : new EntryRef(stream, other);
                     String firm = row.getString("firm");
                     return new Row(
-                            new Place(stream, row.getLong("seq")),
+                            new EntryRef(stream, row.getLong("seq")),
                             row.getTimestamp("at").toInstant(),
                             before,
                             row.getString("day"),
@@ -139,16 +139,16 @@ public class RedFlags {
     }
 
     private List<FlaggedEntry> found(List<Row> rows) {
-        List<Place> places = rows.stream()
+        List<EntryRef> places = rows.stream()
                 .flatMap(it -> Stream.of(it.place(), it.before()))
                 .filter(Objects::nonNull)
                 .distinct()
                 .toList();
-        Map<Place, Told> told = new HashMap<>();
+        Map<EntryRef, Told> told = new HashMap<>();
         sentences
                 .told(new ArrayList<>(history.at(places).values()))
                 .forEach(
-                        it -> told.put(new Place(it.entry().stream(), it.entry().seq()), it));
+                        it -> told.put(new EntryRef(it.entry().stream(), it.entry().seq()), it));
         return rows.stream()
                 .map(it -> new FlaggedEntry(
                         Objects.requireNonNull(told.get(it.place())),

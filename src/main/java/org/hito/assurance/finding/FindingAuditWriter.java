@@ -2,22 +2,22 @@ package org.hito.assurance.finding;
 
 import java.time.Instant;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.springframework.stereotype.Component;
 
 /** Writes the audit entries of findings. */
 @Component
 class FindingAuditWriter {
 
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    FindingAuditWriter(Trail trail) {
-        this.trail = trail;
+    FindingAuditWriter(AuditLog auditLog) {
+        this.auditLog = auditLog;
     }
 
     void written(Finding it) {
-        trail.record(of(it, "finding.written")
+        auditLog.record(of(it, "finding.written")
                 .with("words", it.words())
                 .with("entry", it.entry())
                 .with("person", it.owner().toString())
@@ -26,14 +26,14 @@ class FindingAuditWriter {
     }
 
     void stepAdded(Finding it, Finding.Step step) {
-        trail.record(of(it, "finding." + step.act().name().toLowerCase(java.util.Locale.ROOT))
+        auditLog.record(of(it, "finding." + step.act().name().toLowerCase(java.util.Locale.ROOT))
                 .with("words", step.words())
                 .with("givenAt", step.at().toString()));
     }
 
     /** @param it the finding with its new owner and due date */
     void reassigned(Finding it, Instant at) {
-        trail.record(of(it, "finding.handed-on")
+        auditLog.record(of(it, "finding.handed-on")
                 .with("person", it.owner().toString())
                 .with("due", it.due().toString())
                 .with("givenAt", at.toString()));
@@ -41,11 +41,11 @@ class FindingAuditWriter {
 
     /** Another auditor took over the review, because the author can no longer do it. */
     void reviewTaken(Finding it) {
-        trail.record(of(it, "finding.review-taken"));
+        auditLog.record(of(it, "finding.review-taken"));
     }
 
-    private static TrailEntry of(Finding it, String event) {
-        return TrailEntry.of(AuditStream.SYSTEM, event)
+    private static AuditEntry of(Finding it, String event) {
+        return AuditEntry.of(AuditStream.SYSTEM, event)
                 .with("finding", it.id().toString())
                 .with("number", it.number())
                 .with("text", it.title());

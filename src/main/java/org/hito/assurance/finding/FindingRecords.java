@@ -12,12 +12,12 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Rows;
-import org.hito.audit.ErasedWords;
+import org.hito.audit.ErasureTerms;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
 import org.hito.audit.record.Summary;
-import org.hito.audit.record.TrailedRows;
+import org.hito.audit.record.AuditedRows;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.jspecify.annotations.Nullable;
@@ -32,10 +32,10 @@ class FindingRecords implements RecordDeclaration {
     private static final String TEXT = "text";
     private static final String WORDS = "words";
 
-    private final TrailedRows rows;
+    private final AuditedRows rows;
     private final People people;
 
-    FindingRecords(TrailedRows rows, People people) {
+    FindingRecords(AuditedRows rows, People people) {
         this.rows = rows;
         this.people = people;
     }
@@ -119,7 +119,7 @@ class FindingRecords implements RecordDeclaration {
 
     /** Text of an erased person is removed from both the table and the audit log, so it is not compared. */
     private static @Nullable Object unlessErased(String event, @Nullable Object value) {
-        return ErasedWords.areMarkedIn(value) ? UNTOLD : value;
+        return ErasureTerms.areMarkedIn(value) ? UNTOLD : value;
     }
 
     /** Only auditors get the summary. Others see only their own findings, and it would reveal the rest. */

@@ -3,7 +3,7 @@ package org.hito.assurance.integrity;
 import java.time.Instant;
 import java.util.List;
 import org.hito.audit.Difference;
-import org.hito.audit.TrailVerifier.Verdict;
+import org.hito.audit.AuditLogVerifier.Verdict;
 import org.jspecify.annotations.Nullable;
 
 /**

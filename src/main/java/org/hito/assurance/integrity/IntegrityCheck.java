@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Difference;
-import org.hito.audit.ReadingTrail;
+import org.hito.audit.AuditReadFilter;
 import org.hito.audit.RecordCheck;
-import org.hito.audit.TrailVerifier;
-import org.hito.audit.TrailVerifier.Verdict;
-import org.hito.audit.record.EarlierRecords;
+import org.hito.audit.AuditLogVerifier;
+import org.hito.audit.AuditLogVerifier.Verdict;
+import org.hito.audit.record.PastRecordCheck;
 import org.hito.audit.record.KnownDifferences;
 import org.hito.history.ListsBesideTrail;
 import org.hito.history.TrailDesk;
@@ -34,23 +34,23 @@ public class IntegrityCheck {
 
     private final TrailDesk desk;
     private final InitiativeAccess access;
-    private final TrailVerifier verifier;
+    private final AuditLogVerifier verifier;
     private final RecordCheck records;
-    private final EarlierRecords earlier;
+    private final PastRecordCheck earlier;
     private final KnownDifferences known;
     private final HistoryCheck history;
-    private final ReadingTrail reading;
+    private final AuditReadFilter reading;
     private final ObjectProvider<ListsBesideTrail> lists;
 
     IntegrityCheck(
             TrailDesk desk,
             InitiativeAccess access,
-            TrailVerifier verifier,
+            AuditLogVerifier verifier,
             RecordCheck records,
-            EarlierRecords earlier,
+            PastRecordCheck earlier,
             KnownDifferences known,
             HistoryCheck history,
-            ReadingTrail reading,
+            AuditReadFilter reading,
             ObjectProvider<ListsBesideTrail> lists) {
         this.desk = desk;
         this.access = access;
@@ -106,7 +106,7 @@ public class IntegrityCheck {
         records.compare();
         // a cached list must not go on saying that nothing was found
         lists.forEach(ListsBesideTrail::makeAnew);
-        earlier.look(WHILE_WAITING);
+        earlier.check(WHILE_WAITING);
         List<Difference> differences = known.all();
         reading.verified("/audit/records", differences.isEmpty());
         return differences;

@@ -13,7 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Difference;
-import org.hito.audit.History.Place;
+import org.hito.audit.History.EntryRef;
 import org.hito.audit.RecordCheck;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
@@ -167,7 +167,7 @@ public class ProcessRecords implements RecordDeclaration {
             ids.put(Difference.INITIATIVE, initiative.toString());
         }
         AuditStream own = AuditStream.initiativeOrSystem(initiative);
-        Place entry = it.entry();
+        EntryRef entry = it.entry();
         return new Difference(
                 step == null ? Difference.PROCESS_INSTANCE : Difference.PROCESS_STEP,
                 ids,

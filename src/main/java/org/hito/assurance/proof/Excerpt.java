@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Predicate;
 import org.hito.audit.AuditStream;
-import org.hito.audit.HeldValue;
+import org.hito.audit.AuditedValue;
 import org.hito.audit.HistoryEntry;
 
 /**
@@ -30,7 +30,7 @@ public record Excerpt(
         List<UUID> initiatives,
         Predicate<HistoryEntry> entries,
         Set<String> comparisons,
-        Predicate<HeldValue> records,
+        Predicate<AuditedValue> records,
         Set<String> evidence) {
 
     ProofScope scope() {

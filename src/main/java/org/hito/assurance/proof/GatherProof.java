@@ -13,8 +13,8 @@ import org.hito.audit.Comparison;
 import org.hito.audit.Difference;
 import org.hito.audit.EraseValues;
 import org.hito.audit.HashedEntries;
-import org.hito.audit.HeldRecords;
-import org.hito.audit.HeldValue;
+import org.hito.audit.AuditedValueReader;
+import org.hito.audit.AuditedValue;
 import org.hito.audit.HistoryEntry;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -33,14 +33,14 @@ class GatherProof {
     private static final String FILE = "file";
 
     private final HashedEntries entries;
-    private final HeldRecords records;
+    private final AuditedValueReader records;
     private final ProofDocuments papers;
     private final ProofModels models;
     private final TransactionTemplate moment;
 
     GatherProof(
             HashedEntries entries,
-            HeldRecords records,
+            AuditedValueReader records,
             ProofDocuments papers,
             ProofModels models,
             PlatformTransactionManager transactions) {
@@ -62,9 +62,9 @@ class GatherProof {
     }
 
     /** Fails the check without disclosing the stored or the logged value. */
-    private static HeldValue withoutValues(HeldValue it) {
+    private static AuditedValue withoutValues(AuditedValue it) {
         Difference difference = new Difference(it.kind(), it.ids(), it.field(), null, null, it.stream(), 0, null);
-        return new HeldValue(it.kind(), it.ids(), it.field(), null, it.stream(), 0, "", difference);
+        return new AuditedValue(it.kind(), it.ids(), it.field(), null, it.stream(), 0, "", difference);
     }
 
     private final class Gathering {
@@ -88,7 +88,7 @@ class GatherProof {
                 proofScope = proofScope.with(AuditStream.MODELS, sealing);
                 read(AuditStream.MODELS, sealing);
             }
-            List<HeldValue> held = new ArrayList<>();
+            List<AuditedValue> held = new ArrayList<>();
             Predicate<Comparison> kinds =
                     it -> !it.name().equals(FILE) && proofScope.kinds().test(it);
             records.each(proofScope.streams().keySet(), kinds, it -> {

@@ -7,7 +7,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import org.hito.audit.AuditStream;
-import org.hito.audit.SeenCheckpoint;
+import org.hito.audit.ExportedCheckpoint;
 
 /** Adds checkpoints to a proof. Each is written once and not held in memory, because one that lists every stream is large. */
 final class ProofCheckpointWriter {
@@ -23,7 +23,7 @@ final class ProofCheckpointWriter {
     }
 
     /** @return its hash */
-    String add(SeenCheckpoint checkpoint) throws IOException {
+    String add(ExportedCheckpoint checkpoint) throws IOException {
         if (hashes.add(checkpoint.hash())) {
             zip.add(
                     "checkpoints/" + checkpoint.hash() + ".json",

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.hito.audit.AuditStream;
-import org.hito.audit.HeldValue;
+import org.hito.audit.AuditedValue;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 record ProofContents(
         ProofScope scope,
         DisclosedEntries entries,
-        List<HeldValue> records,
+        List<AuditedValue> records,
         List<ProofDocument> papers,
         Map<String, Long> needed,
         Map<AuditStream, Instant> since,

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.hito.audit.AuditStream;
-import org.hito.audit.HeldValue;
+import org.hito.audit.AuditedValue;
 import org.hito.council.item.ItemTitles;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
@@ -85,7 +85,7 @@ class ProofDecisionPages {
             return;
         }
         DocumentsByStem papers = new DocumentsByStem(proofContents.papers());
-        Map<String, HeldValue> last = new HashMap<>();
+        Map<String, AuditedValue> last = new HashMap<>();
         proofContents.records().stream()
                 .filter(it -> it.seq() > 0 && it.ids().containsKey("round"))
                 .forEach(it -> last.merge(
@@ -115,7 +115,7 @@ class ProofDecisionPages {
             List<Round> asked,
             List<ProofDocument> papers,
             List<ProofDocument> all,
-            @Nullable HeldValue last,
+            @Nullable AuditedValue last,
             Locale language) {
         return InLanguage.of(language, () -> {
             Map<String, Object> values = new HashMap<>();

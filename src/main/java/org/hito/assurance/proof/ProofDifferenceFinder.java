@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.hito.audit.Difference;
-import org.hito.audit.HeldValue;
+import org.hito.audit.AuditedValue;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the records in a proof that differ from their audit entries. The proof's own verifier finds the same ones. */
@@ -20,7 +20,7 @@ final class ProofDifferenceFinder {
     static List<Difference> of(ProofContents proofContents, ProofZip written) {
         List<Difference> found = new ArrayList<>();
         Set<String> told = new HashSet<>();
-        for (HeldValue it : proofContents.records()) {
+        for (AuditedValue it : proofContents.records()) {
             if (it.differs() != null) {
                 found.add(it.differs());
                 told.add(it.stream() + " " + it.seq() + " " + it.at());

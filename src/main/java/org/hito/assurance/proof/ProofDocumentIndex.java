@@ -122,7 +122,7 @@ class ProofDocumentIndex {
                 .collect(Collectors.groupingBy(
                         it -> List.of(all.get(it).name(), all.get(it).kind())));
         alike.values().removeIf(it -> it.size() == 1);
-        Map<History.Place, String> from = from(alike.values().stream()
+        Map<History.EntryRef, String> from = from(alike.values().stream()
                 .flatMap(List::stream)
                 .flatMap(it -> place(papers.get(it)).stream())
                 .collect(Collectors.toSet()));
@@ -138,18 +138,18 @@ class ProofDocumentIndex {
         return apart;
     }
 
-    private static Optional<History.Place> place(ProofDocument proofDocument) {
+    private static Optional<History.EntryRef> place(ProofDocument proofDocument) {
         return Optional.ofNullable(proofDocument.from())
-                .map(it -> new History.Place(it.stream().name(), it.entry()));
+                .map(it -> new History.EntryRef(it.stream().name(), it.entry()));
     }
 
     /** The date and description of each of these entries. */
-    private Map<History.Place, String> from(Set<History.Place> places) {
+    private Map<History.EntryRef, String> from(Set<History.EntryRef> places) {
         return places.isEmpty()
                 ? Map.of()
                 : told.told(List.copyOf(history.at(places).values())).stream()
                         .collect(Collectors.toMap(
-                                it -> new History.Place(
+                                it -> new History.EntryRef(
                                         it.entry().stream(), it.entry().seq()),
                                 it -> moments.day(it.entry().at()) + ": " + it.sentence()));
     }

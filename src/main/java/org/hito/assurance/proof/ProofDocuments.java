@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.audit.AuditStream;
-import org.hito.audit.HeldValue;
+import org.hito.audit.AuditedValue;
 import org.hito.council.minutes.CanonicalText;
 import org.hito.council.minutes.Minutes;
 import org.hito.council.minutes.MinutesList;
@@ -75,7 +75,7 @@ class ProofDocuments {
     }
 
     /** @param records the stored values; those of minutes show where their text is sealed */
-    List<ProofDocument> of(ProofScope proofScope, SealFinder seals, List<HeldValue> records) {
+    List<ProofDocument> of(ProofScope proofScope, SealFinder seals, List<AuditedValue> records) {
         List<ProofDocument> papers = new ArrayList<>();
         proofScope.dossiers()
                 .forEach(it ->
@@ -134,7 +134,7 @@ class ProofDocuments {
         return dossierPaper.print(initiatives.get(dossier.initiative()), dossiers.get(dossier.id()));
     }
 
-    private List<ProofDocument> minutes(ProofMinutes minutes, List<HeldValue> records) {
+    private List<ProofDocument> minutes(ProofMinutes minutes, List<AuditedValue> records) {
         String path = "minutes/" + minutes.id();
         ProofDocumentOwner proofDocumentOwner = ProofDocumentOwner.of(AuditStream.body(minutes.body()));
         return Stream.of("es", "en")
@@ -188,7 +188,7 @@ class ProofDocuments {
         return minutesList.find(minutes.id()).orElseThrow();
     }
 
-    private static @Nullable AuditValueLocation sealed(ProofMinutes minutes, String field, List<HeldValue> records) {
+    private static @Nullable AuditValueLocation sealed(ProofMinutes minutes, String field, List<AuditedValue> records) {
         return records.stream()
                 .filter(it -> it.kind().equals(MINUTES)
                         && it.field().equals(field)

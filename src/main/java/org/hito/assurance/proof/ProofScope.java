@@ -6,7 +6,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Comparison;
-import org.hito.audit.HeldValue;
+import org.hito.audit.AuditedValue;
 import org.hito.audit.HistoryEntry;
 import org.hito.council.round.Round;
 import org.hito.creation.dossier.Submission;
@@ -30,7 +30,7 @@ record ProofScope(
         String file,
         SortedMap<AuditStream, Predicate<HistoryEntry>> streams,
         Predicate<Comparison> kinds,
-        Predicate<HeldValue> records,
+        Predicate<AuditedValue> records,
         Predicate<String> files,
         List<Round> rounds,
         Predicate<Round> ballots,

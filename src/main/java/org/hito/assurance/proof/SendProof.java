@@ -6,7 +6,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.hito.assurance.proof.Proofs.Proof;
-import org.hito.audit.ReadingTrail;
+import org.hito.audit.AuditReadFilter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -14,9 +14,9 @@ import org.springframework.stereotype.Component;
 @Component
 public class SendProof {
 
-    private final ReadingTrail reading;
+    private final AuditReadFilter reading;
 
-    SendProof(ReadingTrail reading) {
+    SendProof(AuditReadFilter reading) {
         this.reading = reading;
     }
 

@@ -15,8 +15,8 @@ import org.hito.audit.Checkpoints;
 import org.hito.audit.Difference;
 import org.hito.audit.HashedEntries;
 import org.hito.audit.HashedEntries.Hashed;
-import org.hito.audit.HeldValue;
-import org.hito.audit.SeenCheckpoint;
+import org.hito.audit.AuditedValue;
+import org.hito.audit.ExportedCheckpoint;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -99,13 +99,13 @@ class WriteProof {
 
     /** Adds further checkpoints: the latest ones of other instances, and those printed in the proof's minutes. */
     private void others(ProofContents proofContents, ProofCheckpointWriter signed) throws IOException {
-        for (SeenCheckpoint it : checkpoints.ofOthers()) {
+        for (ExportedCheckpoint it : checkpoints.ofOthers()) {
             signed.add(it);
         }
         for (ProofMinutes it : proofContents.scope().minutes()) {
             String[] printed = String.valueOf(it.checkpoint()).split(" · ");
             if (printed.length == 3) {
-                Optional<SeenCheckpoint> found = checkpoints.find(Long.parseLong(printed[0]), printed[2]);
+                Optional<ExportedCheckpoint> found = checkpoints.find(Long.parseLong(printed[0]), printed[2]);
                 if (found.isPresent()) {
                     signed.add(found.get());
                 }
@@ -138,7 +138,7 @@ class WriteProof {
                 .forEach(it -> write(lines, json.writeValueAsString(line(it))));
     }
 
-    private Map<String, @Nullable Object> line(HeldValue value) {
+    private Map<String, @Nullable Object> line(AuditedValue value) {
         return line(value.kind(), value.ids(), new AuditValueLocation(new AuditStream(value.stream()), value.seq(), value.at()));
     }
 

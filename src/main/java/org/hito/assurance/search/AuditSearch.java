@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.audit.HistorySearch;
-import org.hito.audit.HistorySearch.Word;
+import org.hito.audit.HistorySearch.Term;
 import org.hito.history.InitiativeHistory;
 import org.hito.history.InitiativeHistory.Told;
 import org.hito.history.TrailDesk;
@@ -180,8 +180,8 @@ public class AuditSearch {
         }
         List<TypedText.Part> parts =
                 words.parts(criteria.words() == null ? "" : criteria.words().strip());
-        List<Word> found = parts.stream().map(this::word).toList();
-        HistorySearch.Sought sought = sought(criteria, found);
+        List<Term> found = parts.stream().map(this::word).toList();
+        HistorySearch.Criteria sought = sought(criteria, found);
         return after -> {
             PageOf<Told> page = search.page(sought, after, limit).with(sentences::told);
             return after == null && page.items().isEmpty() && parts.size() > 1
@@ -190,16 +190,16 @@ public class AuditSearch {
         };
     }
 
-    private Word word(TypedText.Part part) {
-        Word word = words.word(part);
+    private Term word(TypedText.Part part) {
+        Term term = words.word(part);
         return FINGERPRINT.matcher(part.plain()).matches()
-                ? new Word(
-                        word.patterns(),
-                        word.exactly(),
-                        word.events(),
-                        word.things(),
+                ? new Term(
+                        term.patterns(),
+                        term.exactly(),
+                        term.events(),
+                        term.things(),
                         search.withFingerprint(part.plain()))
-                : word;
+                : term;
     }
 
     private static Set<String> kinds(@Nullable String asked) {
@@ -224,10 +224,10 @@ public class AuditSearch {
         return criteria.about() == null || "access".equals(criteria.kind()) ? READING : NO_CHANGE;
     }
 
-    private HistorySearch.Sought sought(Criteria criteria, List<Word> found) {
+    private HistorySearch.Criteria sought(Criteria criteria, List<Term> found) {
         UUID thing = criteria.about();
-        Optional<Word> about = Optional.ofNullable(thing).flatMap(words::about);
-        return new HistorySearch.Sought(
+        Optional<Term> about = Optional.ofNullable(thing).flatMap(words::about);
+        return new HistorySearch.Criteria(
                 Stream.concat(found.stream(), about.stream()).toList(),
                 thing != null && about.isEmpty() ? matters.all(thing) : null,
                 desk.who(criteria.person()),
@@ -241,7 +241,7 @@ public class AuditSearch {
      * Fallback for terms that are stored in no entry, such as a step's subject: renders the newest entries and returns those
      * whose description contains all terms.
      */
-    private PageOf<Told> searchDescriptions(HistorySearch.Sought sought, List<TypedText.Part> parts, int limit) {
+    private PageOf<Told> searchDescriptions(HistorySearch.Criteria sought, List<TypedText.Part> parts, int limit) {
         List<Told> found = new ArrayList<>();
         String next = null;
         for (int pages = 0; pages < TOLD && found.size() < limit && (pages == 0 || next != null); pages++) {

@@ -11,7 +11,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.audit.HistorySearch.Word;
+import org.hito.audit.HistorySearch.Term;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
 import org.hito.history.FormWords;
@@ -98,23 +98,23 @@ class AuditSearchTermResolver {
      * Matches entries that have this id in their data, belong to its stream, or belong to a vote by it or on it. A person's
      * own actions do not count as being about them. Empty if it has too many votes to list.
      */
-    Optional<Word> about(UUID thing) {
+    Optional<Term> about(UUID thing) {
         if (accounts.find(thing).isPresent()) {
-            return Optional.of(new Word(List.of("%" + thing + "%"), Set.of(), Set.of()));
+            return Optional.of(new Term(List.of("%" + thing + "%"), Set.of(), Set.of()));
         }
-        return matters.idsIfFew(thing).map(it -> new Word(List.of(), Set.of(), it));
+        return matters.idsIfFew(thing).map(it -> new Term(List.of(), Set.of(), it));
     }
 
     /**
      * Matches the entries whose descriptions most likely contain these terms although their data do not: events whose
      * message has most of the terms, and steps, which do not store their subject.
      */
-    Word likeliest(List<Word> words) {
+    Term likeliest(List<Term> words) {
         Map<String, Long> had = words.stream()
                 .flatMap(it -> it.events().stream())
                 .collect(Collectors.groupingBy(it -> it, Collectors.counting()));
         long most = had.values().stream().mapToLong(it -> it).max().orElse(0);
-        return new Word(
+        return new Term(
                 List.of(),
                 Stream.concat(
                                 had.entrySet().stream()
@@ -125,14 +125,14 @@ class AuditSearchTermResolver {
                 Set.of());
     }
 
-    Word word(TypedText.Part part) {
+    Term word(TypedText.Part part) {
         String word = part.plain();
         if (part.amount() != null) {
-            return new Word(List.of(), part.amount(), Set.of(), Set.of(), List.of());
+            return new Term(List.of(), part.amount(), Set.of(), Set.of(), List.of());
         }
         Locale locale = LocaleContextHolder.getLocale();
         Set<String> keys = texts.saying(word, locale);
-        return new Word(
+        return new Term(
                 Stream.concat(
                                 Stream.concat(Stream.of(word), part.kept().stream())
                                         .flatMap(it -> Stream.of(SearchWords.patterns(it))),

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.hito.audit.History;
-import org.hito.audit.History.Place;
+import org.hito.audit.History.EntryRef;
 import org.hito.audit.HistoryEntry;
 import org.hito.platform.Cursor;
 import org.hito.platform.PageLimit;
@@ -61,9 +61,9 @@ class EntriesInOrder {
                     .param("stream", after.part(1))
                     .param("seq", after.number(2));
         }
-        List<Place> places = query.query((row, n) -> new Place(row.getString(1), row.getLong(2)))
+        List<EntryRef> places = query.query((row, n) -> new EntryRef(row.getString(1), row.getLong(2)))
                 .list();
-        Map<Place, HistoryEntry> entries = history.at(places);
+        Map<EntryRef, HistoryEntry> entries = history.at(places);
         return PageOf.cut(
                 places.stream()
                         .map(it -> Objects.requireNonNull(entries.get(it)))

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.hito.audit.search.WordFinder;
+import org.hito.audit.search.AuditSearchQueryBuilder;
 import org.hito.council.item.ItemTitles;
 import org.hito.platform.PageLimit;
 import org.hito.platform.SearchWords;
@@ -47,10 +47,10 @@ class VotedMatters {
 
     /** Returns the id together with the ids of its matters and rounds, or empty if there are too many. */
     Optional<Set<UUID>> idsIfFew(UUID thing) {
-        return Optional.of(jdbc.sql(all(thing) + " LIMIT " + (WordFinder.FEW_IDS + 1))
+        return Optional.of(jdbc.sql(all(thing) + " LIMIT " + (AuditSearchQueryBuilder.FEW_IDS + 1))
                         .query(UUID.class)
                         .set())
-                .filter(it -> it.size() <= WordFinder.FEW_IDS);
+                .filter(it -> it.size() <= AuditSearchQueryBuilder.FEW_IDS);
     }
 
     /** The SQL query for all of these ids. */

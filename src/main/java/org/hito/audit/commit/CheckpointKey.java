@@ -102,7 +102,7 @@ public final class CheckpointKey {
     }
 
     public byte[] sign(Commit commit) {
-        return signature(commit.words());
+        return signature(commit.statement());
     }
 
     private byte[] signature(String statement) {

@@ -12,7 +12,7 @@ import java.util.HexFormat;
 public record Commit(String stream, long first, long last, byte[] hash) {
 
     /** The text to sign. Its prefix distinguishes it from everything else signed with this key. */
-    String words() {
+    String statement() {
         return "commit %s %d %d %s"
                 .formatted(stream, first, last, HexFormat.of().formatHex(hash));
     }

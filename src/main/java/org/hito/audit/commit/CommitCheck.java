@@ -67,7 +67,7 @@ public final class CommitCheck {
     private long signedUntil(String stream, long seq) {
         for (int tried : TRIED) {
             for (Signed it : jdbc.query(COVERING, (row, n) -> Signed.of(stream, row), stream, seq, tried)) {
-                if (it.commit.last() >= seq && it.holds()) {
+                if (it.commit.last() >= seq && it.isValid()) {
                     signers.putIfAbsent(CheckpointKey.encoded(it.key), it.commit);
                     return it.commit.last();
                 }
@@ -85,8 +85,8 @@ public final class CommitCheck {
                     row.getBytes("signature"));
         }
 
-        boolean holds() {
-            return CheckpointKey.signed(key, commit.words(), signature);
+        boolean isValid() {
+            return CheckpointKey.signed(key, commit.statement(), signature);
         }
     }
 

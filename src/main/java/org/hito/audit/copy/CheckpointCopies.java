@@ -24,8 +24,8 @@ public class CheckpointCopies {
 
     private static final Logger LOG = LoggerFactory.getLogger(CheckpointCopies.class);
 
-    private final List<CopyPlace> places;
-    private final Map<CopyPlace, Failure> failures = new ConcurrentHashMap<>();
+    private final List<CheckpointDestination> places;
+    private final Map<CheckpointDestination, Failure> failures = new ConcurrentHashMap<>();
 
     /** @param target a folder, or only the host of a URL, whose path may contain a secret */
     public record Failure(String target, String reason) {}
@@ -35,7 +35,7 @@ public class CheckpointCopies {
         this.places = places.stream()
                 .map(String::strip)
                 .filter(it -> !it.isEmpty() && !CheckpointMade.isMail(it))
-                .map(CopyPlace::of)
+                .map(CheckpointDestination::of)
                 .toList();
     }
 
@@ -50,7 +50,7 @@ public class CheckpointCopies {
     }
 
     /** Sends the oldest first, so that a destination with one checkpoint also has all earlier ones. */
-    private void send(List<Path> all, CopyPlace place) {
+    private void send(List<Path> all, CheckpointDestination place) {
         try {
             Deque<Path> missing = new ArrayDeque<>();
             for (Path file : all) {

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.hito.audit.Amendable;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Comparison;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditEntry;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -97,13 +97,13 @@ public class Amendments {
     }
 
     /** The entry has the values that the record had. */
-    public TrailEntry annulment(Declared declared, AuditStream stream, UUID id, Snapshot before) {
-        return describe(TrailEntry.of(stream, declared.records().annulled()), id, before);
+    public AuditEntry annulment(Declared declared, AuditStream stream, UUID id, Snapshot before) {
+        return describe(AuditEntry.of(stream, declared.records().annulled()), id, before);
     }
 
     /** The entry has each changed value before and after, and the other values as they are. */
-    public TrailEntry correction(Declared declared, AuditStream stream, UUID id, Snapshot before, Snapshot after) {
-        TrailEntry entry = describe(TrailEntry.of(stream, declared.records().corrected()), id, before);
+    public AuditEntry correction(Declared declared, AuditStream stream, UUID id, Snapshot before, Snapshot after) {
+        AuditEntry entry = describe(AuditEntry.of(stream, declared.records().corrected()), id, before);
         for (String field : before.values.keySet()) {
             List<@Nullable Object> was = before.minus(after, field);
             List<@Nullable Object> now = after.minus(before, field);
@@ -119,8 +119,8 @@ public class Amendments {
         return entry;
     }
 
-    private static TrailEntry describe(TrailEntry blank, UUID id, Snapshot snapshot) {
-        TrailEntry entry = blank.with(Amendable.RECORD, id.toString());
+    private static AuditEntry describe(AuditEntry blank, UUID id, Snapshot snapshot) {
+        AuditEntry entry = blank.with(Amendable.RECORD, id.toString());
         for (String field : snapshot.values.keySet()) {
             if (!OF_ENTRY.contains(field) && new HashSet<>(snapshot.of(field)).size() == 1) {
                 entry = entry.with(Amendable.key(field), snapshot.of(field).get(0));

@@ -14,7 +14,7 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Reading;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditEntry;
 import org.hito.platform.Ids;
 import org.jspecify.annotations.Nullable;
 
@@ -108,10 +108,10 @@ record AuditedFields<T>(@Nullable Function<T, AuditStream> stream, List<Field<T>
         return fields.isEmpty();
     }
 
-    TrailEntry entry(String event, T record) {
+    AuditEntry entry(String event, T record) {
         AuditStream owner = Objects.requireNonNull(stream, "Only a simple record type writes entries")
                 .apply(record);
-        TrailEntry entry = TrailEntry.of(owner, event);
+        AuditEntry entry = AuditEntry.of(owner, event);
         for (Field<T> field : fields) {
             Function<T, ? extends @Nullable Object> value = field.value;
             if (value != null) {
@@ -131,7 +131,7 @@ record AuditedFields<T>(@Nullable Function<T, AuditStream> stream, List<Field<T>
     }
 
     /** A field that an entry lacks is not compared, so fields can be added later. A row without any entry is always reported. */
-    Comparison comparison(RecordType<?> type, TrailedRows rows, Survivors survivors) {
+    Comparison comparison(RecordType<?> type, AuditedRows rows, MergedOrganisationIds survivors) {
         List<Field<T>> columns = fields.stream().filter(it -> it.select != null).toList();
         List<String> ids =
                 columns.stream().filter(Field::identifies).map(Field::name).toList();
@@ -155,7 +155,7 @@ record AuditedFields<T>(@Nullable Function<T, AuditStream> stream, List<Field<T>
     }
 
     /** Skips values from which a name was erased, and replaces the id of a merged organisation with that of its survivor. */
-    record LoggedValues(Map<String, String> keys, Survivors survivors) implements Reading {
+    record LoggedValues(Map<String, String> keys, MergedOrganisationIds survivors) implements Reading {
 
         @Override
         public @Nullable Object of(String event, @Nullable Object value) {

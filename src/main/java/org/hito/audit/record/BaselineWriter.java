@@ -3,8 +3,8 @@ package org.hito.audit.record;
 import java.util.List;
 import java.util.Set;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -18,19 +18,19 @@ class BaselineWriter implements SmartLifecycle {
 
     private final RecordTypes types;
     private final RecordedBaselines recorded;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final JdbcClient jdbc;
     private final TransactionTemplate transaction;
 
     BaselineWriter(
             RecordTypes types,
             RecordedBaselines recorded,
-            Trail trail,
+            AuditLog auditLog,
             JdbcClient jdbc,
             TransactionTemplate transaction) {
         this.types = types;
         this.recorded = recorded;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.jdbc = jdbc;
         this.transaction = transaction;
     }
@@ -57,8 +57,8 @@ class BaselineWriter implements SmartLifecycle {
                 .filter(it -> !done.contains(it.name()))
                 .toList();
         if (!missing.isEmpty()) {
-            missing.forEach(it -> it.entries().get().forEach(trail::record));
-            trail.record(TrailEntry.of(AuditStream.SYSTEM, RecordedBaselines.EVENT)
+            missing.forEach(it -> it.entries().get().forEach(auditLog::record));
+            auditLog.record(AuditEntry.of(AuditStream.SYSTEM, RecordedBaselines.EVENT)
                     .with(
                             "baselines",
                             missing.stream().map(Baseline::name).sorted().toList()));

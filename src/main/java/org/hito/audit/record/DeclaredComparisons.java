@@ -30,10 +30,10 @@ class DeclaredComparisons implements Comparison.Source {
     private final SingletonSupplier<List<Factory>> factories;
     private final SingletonSupplier<List<Check>> checks;
     private final SingletonSupplier<List<Recheck>> rechecks;
-    private final TrailedRows rows;
+    private final AuditedRows rows;
     private final JdbcClient jdbc;
 
-    DeclaredComparisons(RecordTypes types, TrailedRows rows, JdbcClient jdbc) {
+    DeclaredComparisons(RecordTypes types, AuditedRows rows, JdbcClient jdbc) {
         this.rows = rows;
         this.jdbc = jdbc;
         this.factories = SingletonSupplier.of(() -> types.all().stream()
@@ -47,7 +47,7 @@ class DeclaredComparisons implements Comparison.Source {
     private Stream<Supplier<List<Comparison>>> suppliers(RecordType<?> type) {
         Stream<Supplier<List<Comparison>>> byHand =
                 type.all(Comparisons.class).stream().map(Comparisons::create);
-        Supplier<List<Comparison>> simple = () -> List.of(type.fields().comparison(type, rows, new Survivors(jdbc)));
+        Supplier<List<Comparison>> simple = () -> List.of(type.fields().comparison(type, rows, new MergedOrganisationIds(jdbc)));
         return type.fields().isEmpty() ? byHand : Stream.concat(Stream.of(simple), byHand);
     }
 
@@ -64,7 +64,7 @@ class DeclaredComparisons implements Comparison.Source {
                 ? create
                 : () -> {
                     Comparison.Amended amended = new Comparison.Amended(
-                            records, new AuditedFields.LoggedValues(Map.of(), new Survivors(jdbc)));
+                            records, new AuditedFields.LoggedValues(Map.of(), new MergedOrganisationIds(jdbc)));
                     return create.get().stream()
                             .map(it -> it.amendedBy(amended))
                             .toList();

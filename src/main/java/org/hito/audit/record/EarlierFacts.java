@@ -1,7 +1,7 @@
 package org.hito.audit.record;
 
 import java.util.List;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditEntry;
 
 /**
  * Supplies audit entries for facts that a module's tables held before such events were logged. They are written to the audit
@@ -9,5 +9,5 @@ import org.hito.audit.TrailEntry;
  */
 public interface EarlierFacts {
 
-    List<TrailEntry> entries();
+    List<AuditEntry> entries();
 }

@@ -8,7 +8,7 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.Checkpoints;
 import org.hito.audit.Difference;
 import org.hito.audit.RecordCheck;
-import org.hito.audit.TrailAlarm;
+import org.hito.audit.AuditLogAlarm;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.PastMoment;
 import org.springframework.context.MessageSource;
@@ -23,7 +23,7 @@ import org.springframework.stereotype.Component;
 public class KnownDifferences {
 
     private final RecordCheck records;
-    private final EarlierRecords earlier;
+    private final PastRecordCheck earlier;
     private final SummaryCheck summaries;
     private final Checkpoints checkpoints;
     private final CommunityCalendar calendar;
@@ -31,7 +31,7 @@ public class KnownDifferences {
 
     KnownDifferences(
             RecordCheck records,
-            EarlierRecords earlier,
+            PastRecordCheck earlier,
             SummaryCheck summaries,
             Checkpoints checkpoints,
             CommunityCalendar calendar,
@@ -74,7 +74,7 @@ public class KnownDifferences {
 
     /** Whether the stream has an alarm. Its entries then prove nothing, even where the tables agree with them. */
     public boolean isBroken(AuditStream stream) {
-        return checkpoints.alarms(stream).stream().anyMatch(TrailAlarm::stands);
+        return checkpoints.alarms(stream).stream().anyMatch(AuditLogAlarm::stands);
     }
 
     /** The warning for files and the API, in the reader's language. It gives no values, which only auditors may read. */

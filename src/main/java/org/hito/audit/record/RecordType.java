@@ -14,7 +14,7 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.Comparison;
 import org.hito.audit.Difference;
 import org.hito.audit.HistoryEntry;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditEntry;
 import org.hito.audit.record.Aspect.AuditSearchKind;
 import org.hito.audit.record.Aspect.Check;
 import org.hito.audit.record.Aspect.Comparisons;
@@ -324,7 +324,7 @@ public final class RecordType<T> {
     }
 
     /** The audit entry of a simple record, with all its declared fields. */
-    public TrailEntry entry(String event, T record) {
+    public AuditEntry entry(String event, T record) {
         if (!eventNames().contains(event)) {
             throw new IllegalArgumentException("Record type " + name + " does not declare the event " + event);
         }

@@ -17,7 +17,7 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.SearchScope;
 import org.hito.audit.record.Searchable;
-import org.hito.audit.record.TrailedRows;
+import org.hito.audit.record.AuditedRows;
 import org.hito.council.item.OwnPapers;
 import org.hito.council.item.ReaderScope;
 import org.jspecify.annotations.Nullable;
@@ -39,10 +39,10 @@ class OpinionRecords implements RecordDeclaration {
     private static final String POSTS = "posts";
     private static final String PAPERS = "papers";
 
-    private final TrailedRows rows;
+    private final AuditedRows rows;
     private final Consultations consultations;
 
-    OpinionRecords(TrailedRows rows, Consultations consultations) {
+    OpinionRecords(AuditedRows rows, Consultations consultations) {
         this.rows = rows;
         this.consultations = consultations;
     }

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.council.item.OwnPapers;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
@@ -18,18 +18,18 @@ import org.springframework.stereotype.Component;
 @Component
 class OpinionTrail {
 
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final People people;
 
-    OpinionTrail(Trail trail, People people) {
-        this.trail = trail;
+    OpinionTrail(AuditLog auditLog, People people) {
+        this.auditLog = auditLog;
         this.people = people;
     }
 
     void asked(OpinionRequest request) {
         Map<String, String> evidence = new LinkedHashMap<>();
         request.papers().forEach(paper -> evidence.put(paper.name(), paper.sha256()));
-        trail.record(of(request, "council.opinions-asked")
+        auditLog.record(of(request, "council.opinions-asked")
                 .with("body", request.body().toString())
                 .with("text", request.text())
                 .with("advisers", ids(request.advisers()))
@@ -53,7 +53,7 @@ class OpinionTrail {
     }
 
     void given(OpinionRequest request, Adviser adviser, Adviser.Given given) {
-        trail.record(of(request, "council.opinion-given")
+        auditLog.record(of(request, "council.opinion-given")
                 .with("seat", adviser.seat().toString())
                 .with("institution", adviser.institution())
                 .with("post", adviser.post() == null ? null : adviser.post().name())
@@ -64,7 +64,7 @@ class OpinionTrail {
 
     void closed(OpinionRequest request, OpinionRequest.End end) {
         List<Adviser> missing = request.missing();
-        trail.record(
+        auditLog.record(
                 of(request, missing.isEmpty() ? "council.consultation-closed" : "council.consultation-closed-without")
                         .with("consultationEnd", end.how().name())
                         .with("given", request.given())
@@ -76,12 +76,12 @@ class OpinionTrail {
     }
 
     void deadlineMoved(OpinionRequest request, Instant deadline) {
-        trail.record(of(request, "council.consultation-deadline-moved")
+        auditLog.record(of(request, "council.consultation-deadline-moved")
                 .changed("deadline", request.deadline().toString(), deadline.toString()));
     }
 
-    private static TrailEntry of(OpinionRequest request, String event) {
-        return TrailEntry.of(AuditStream.initiative(request.initiative()), event)
+    private static AuditEntry of(OpinionRequest request, String event) {
+        return AuditEntry.of(AuditStream.initiative(request.initiative()), event)
                 .with("request", request.id().toString())
                 .with(
                         "project",

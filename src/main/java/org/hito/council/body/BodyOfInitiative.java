@@ -2,8 +2,8 @@ package org.hito.council.body;
 
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeBodies;
 import org.hito.initiative.Initiatives;
@@ -20,13 +20,13 @@ class BodyOfInitiative {
     private final PendingMatters pending;
     private final Initiatives initiatives;
     private final CouncilChangeNotices notices;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    BodyOfInitiative(PendingMatters pending, Initiatives initiatives, CouncilChangeNotices notices, Trail trail) {
+    BodyOfInitiative(PendingMatters pending, Initiatives initiatives, CouncilChangeNotices notices, AuditLog auditLog) {
         this.pending = pending;
         this.initiatives = initiatives;
         this.notices = notices;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     void mustTake(UUID id, BodyKind kind) {
@@ -64,10 +64,10 @@ class BodyOfInitiative {
             }
             return initiative;
         });
-        TrailEntry named = TrailEntry.of(AuditStream.initiative(id), "council.body-named")
+        AuditEntry named = AuditEntry.of(AuditStream.initiative(id), "council.body-named")
                 .with("body", body.id().toString())
                 .with("name", body.name())
                 .with("bodyKind", body.kind().name());
-        trail.record(InitiativeBodies.told(grounds == null ? named : named.with("grounds", grounds), now));
+        auditLog.record(InitiativeBodies.told(grounds == null ? named : named.with("grounds", grounds), now));
     }
 }

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.council.rule.CouncilRule;
 import org.hito.council.rule.RuleFields;
 import org.jspecify.annotations.Nullable;
@@ -24,14 +24,14 @@ class BodyTrail {
     static final String RETIRED_ON = "retiredOn";
     static final String FORMER_NAMES = "formerNames";
 
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    BodyTrail(Trail trail) {
-        this.trail = trail;
+    BodyTrail(AuditLog auditLog) {
+        this.auditLog = auditLog;
     }
 
     void added(Body body, LocalDate from) {
-        trail.record(of(body.id(), "council.body-added")
+        auditLog.record(of(body.id(), "council.body-added")
                 .with("name", body.name())
                 .with("kind", body.kind().name())
                 .with(
@@ -43,7 +43,7 @@ class BodyTrail {
     }
 
     void renamed(Body before, String name, List<Map<String, String>> formerNames) {
-        trail.record(of(before.id(), RENAMED)
+        auditLog.record(of(before.id(), RENAMED)
                 .with("name", name)
                 .with("kind", before.kind().name())
                 .with("formerName", before.name())
@@ -51,18 +51,18 @@ class BodyTrail {
     }
 
     void retired(Body body, LocalDate day, String grounds) {
-        trail.record(of(body.id(), RETIRED)
+        auditLog.record(of(body.id(), RETIRED)
                 .with("name", body.name())
                 .with(RETIRED_ON, day.toString())
                 .with("grounds", grounds));
     }
 
     void reinstated(Body body) {
-        trail.record(of(body.id(), REINSTATED).with("name", body.name()));
+        auditLog.record(of(body.id(), REINSTATED).with("name", body.name()));
     }
 
     void renamed(Seat before, String institution, Sector sector) {
-        trail.record(of(before.body(), SEAT_RENAMED)
+        auditLog.record(of(before.body(), SEAT_RENAMED)
                 .with("seat", before.id().toString())
                 .with("institution", institution)
                 .with("sector", sector.name())
@@ -70,11 +70,11 @@ class BodyTrail {
     }
 
     void retired(Seat seat, LocalDate day, String grounds) {
-        trail.record(seat(seat, SEAT_RETIRED).with(RETIRED_ON, day.toString()).with("grounds", grounds));
+        auditLog.record(seat(seat, SEAT_RETIRED).with(RETIRED_ON, day.toString()).with("grounds", grounds));
     }
 
     void ruleChanged(Body body, CouncilRule before, RuleVersion next) {
-        trail.record(of(body.id(), "council.rule-changed")
+        auditLog.record(of(body.id(), "council.rule-changed")
                 .with("name", body.name())
                 .with("version", next.version())
                 .with("from", next.from().toString())
@@ -82,14 +82,14 @@ class BodyTrail {
     }
 
     void added(Seat seat) {
-        trail.record(seat(seat, "council.seat-added")
+        auditLog.record(seat(seat, "council.seat-added")
                 .with("position", seat.position().name())
                 .with("sector", seat.sector().name())
                 .with("firm", seat.firm() == null ? null : seat.firm().toString()));
     }
 
     void given(Seat seat, UUID holder, LocalDate since, @Nullable FirmPost post) {
-        trail.record(seat(seat, "council.seat-given")
+        auditLog.record(seat(seat, "council.seat-given")
                 .with("holder", holder.toString())
                 .with("since", since.toString())
                 .with("tenure", holder.toString())
@@ -98,7 +98,7 @@ class BodyTrail {
 
     /** A tenure that ends before it began is cancelled entirely. */
     void taken(Seat seat, BodyTable.Tenure tenure, LocalDate until) {
-        trail.record(seat(seat, "council.seat-taken")
+        auditLog.record(seat(seat, "council.seat-taken")
                 .with("holder", tenure.holder().toString())
                 .with("since", tenure.since().toString())
                 .with("until", until.toString())
@@ -108,19 +108,19 @@ class BodyTrail {
     }
 
     void chairGiven(Seat seat, LocalDate from, UUID round) {
-        trail.record(seat(seat, "council.chair-elected")
+        auditLog.record(seat(seat, "council.chair-elected")
                 .with("since", from.toString())
                 .with("round", round.toString()));
     }
 
     void chairEnded(Seat seat, LocalDate since, LocalDate until) {
-        trail.record(seat(seat, "council.chair-ended")
+        auditLog.record(seat(seat, "council.chair-ended")
                 .with("since", since.toString())
                 .with("until", until.toString()));
     }
 
     void substituteGiven(Seat seat, Seat.Substitute substitute) {
-        trail.record(seat(seat, "council.substitute-given")
+        auditLog.record(seat(seat, "council.substitute-given")
                 .with("substitute", substitute.person().toString())
                 .with("since", substitute.since().toString())
                 .with("until", text(substitute.until()))
@@ -131,7 +131,7 @@ class BodyTrail {
     /** A substitution that ends before it began is cancelled entirely. */
     void substituteTaken(Seat seat, BodyTable.Tenure substitute, LocalDate until) {
         boolean never = substitute.since().isAfter(until);
-        trail.record(seat(seat, "council.substitute-taken")
+        auditLog.record(seat(seat, "council.substitute-taken")
                 .with("substitute", substitute.holder().toString())
                 .with("since", substitute.since().toString())
                 .with("until", until.toString())
@@ -143,11 +143,11 @@ class BodyTrail {
         return day == null ? null : day.toString();
     }
 
-    private static TrailEntry seat(Seat seat, String event) {
+    private static AuditEntry seat(Seat seat, String event) {
         return of(seat.body(), event).with("seat", seat.id().toString()).with("institution", seat.institution());
     }
 
-    private static TrailEntry of(UUID body, String event) {
-        return TrailEntry.of(AuditStream.body(body), event).with("body", body.toString());
+    private static AuditEntry of(UUID body, String event) {
+        return AuditEntry.of(AuditStream.body(body), event).with("body", body.toString());
     }
 }

@@ -19,7 +19,7 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
 import org.hito.audit.record.Summary;
-import org.hito.audit.record.TrailedRows;
+import org.hito.audit.record.AuditedRows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -37,11 +37,11 @@ class SeatRecords implements RecordDeclaration {
 
     private static final PagePath PERSON_PAGE = new PagePath("/people/{id}");
 
-    private final TrailedRows rows;
+    private final AuditedRows rows;
     private final Bodies bodies;
     private final JdbcClient jdbc;
 
-    SeatRecords(TrailedRows rows, Bodies bodies, JdbcClient jdbc) {
+    SeatRecords(AuditedRows rows, Bodies bodies, JdbcClient jdbc) {
         this.rows = rows;
         this.bodies = bodies;
         this.jdbc = jdbc;

@@ -22,7 +22,7 @@ import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
-import org.hito.audit.record.TrailedRows;
+import org.hito.audit.record.AuditedRows;
 import org.springframework.stereotype.Component;
 
 /** Declares the conditions of decisions. The latest event of a condition gives its status. */
@@ -98,10 +98,10 @@ class ConditionRecords implements RecordDeclaration {
             "council.condition-extended-by-body",
             "council.condition-moved");
 
-    private final TrailedRows rows;
+    private final AuditedRows rows;
     private final ConditionList conditions;
 
-    ConditionRecords(TrailedRows rows, ConditionList conditions) {
+    ConditionRecords(AuditedRows rows, ConditionList conditions) {
         this.rows = rows;
         this.conditions = conditions;
     }

@@ -5,8 +5,8 @@ import java.time.LocalDate;
 import java.util.Objects;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -17,14 +17,14 @@ class ConditionTrail {
     /** The field for the time of settlement; its value is null if the condition was reopened. */
     static final String SETTLED = "settledAt";
 
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    ConditionTrail(Trail trail) {
-        this.trail = trail;
+    ConditionTrail(AuditLog auditLog) {
+        this.auditLog = auditLog;
     }
 
     void shown(FollowedCondition condition, FollowedCondition.Evidence evidence) {
-        trail.record(of(condition, "council.condition-shown")
+        auditLog.record(of(condition, "council.condition-shown")
                 .with("shown", evidence.text())
                 .with("documents", evidence.documents())
                 .with("shownAt", evidence.at().toString())
@@ -32,43 +32,43 @@ class ConditionTrail {
     }
 
     void met(FollowedCondition condition, Instant at) {
-        trail.record(settled(
+        auditLog.record(settled(
                 condition, condition.lapsed() == null ? "council.condition-met" : "council.condition-met-late", at));
     }
 
     void sentBack(FollowedCondition condition, String grounds, LocalDate due) {
         Instant lapsed = condition.lapsed();
-        trail.record(dated(condition, "council.condition-sent-back", due)
+        auditLog.record(dated(condition, "council.condition-sent-back", due)
                 .with("grounds", grounds)
                 .with(SETTLED, lapsed == null ? null : lapsed.toString()));
     }
 
     void extended(FollowedCondition condition, String grounds, LocalDate due) {
-        trail.record(dated(condition, "council.condition-extended", due)
+        auditLog.record(dated(condition, "council.condition-extended", due)
                 .with("until", due.toString())
                 .with("extensions", condition.extensions() + 1)
                 .with("grounds", grounds));
     }
 
     void waived(FollowedCondition condition, String grounds, Instant at) {
-        trail.record(settled(condition, "council.condition-waived", at).with("grounds", grounds));
+        auditLog.record(settled(condition, "council.condition-waived", at).with("grounds", grounds));
     }
 
     void asked(FollowedCondition condition, UUID item, @Nullable LocalDate until, String grounds) {
-        trail.record(of(condition, until == null ? "council.condition-waiver-asked" : "council.condition-time-asked")
+        auditLog.record(of(condition, until == null ? "council.condition-waiver-asked" : "council.condition-time-asked")
                 .with("item", item.toString())
                 .with("until", until == null ? null : until.toString())
                 .with("grounds", grounds));
     }
 
     void waivedByBody(FollowedCondition condition, UUID round, String grounds, Instant at) {
-        trail.record(settled(condition, "council.condition-waived-by-body", at)
+        auditLog.record(settled(condition, "council.condition-waived-by-body", at)
                 .with("grounds", grounds)
                 .with("decision", round.toString()));
     }
 
     void extendedByBody(FollowedCondition condition, UUID round, String grounds, LocalDate due) {
-        trail.record(dated(condition, "council.condition-extended-by-body", due)
+        auditLog.record(dated(condition, "council.condition-extended-by-body", due)
                 .with("grounds", grounds)
                 .with("until", due.toString())
                 .with("decision", round.toString())
@@ -76,52 +76,52 @@ class ConditionTrail {
     }
 
     void lapsed(FollowedCondition condition, Instant at) {
-        trail.record(settled(condition, "council.condition-lapsed", at)
+        auditLog.record(settled(condition, "council.condition-lapsed", at)
                 .with("due", condition.due().toString()));
     }
 
     void reminded(FollowedCondition condition) {
-        trail.record(of(condition, "council.condition-reminded")
+        auditLog.record(of(condition, "council.condition-reminded")
                 .with("due", condition.due().toString()));
     }
 
     void overtaken(FollowedCondition condition, Instant at) {
-        trail.record(settled(condition, "council.condition-overtaken", at));
+        auditLog.record(settled(condition, "council.condition-overtaken", at));
     }
 
     void reinstated(FollowedCondition condition) {
-        trail.record(of(condition, "council.condition-reinstated")
+        auditLog.record(of(condition, "council.condition-reinstated")
                 .with(SETTLED, Objects.toString(condition.lapsed(), null)));
     }
 
     void dropped(FollowedCondition condition, Instant at) {
-        trail.record(settled(condition, "council.condition-dropped", at));
+        auditLog.record(settled(condition, "council.condition-dropped", at));
     }
 
     /** Records that the due date moved by the time the initiative was on hold. */
     void moved(FollowedCondition condition, LocalDate due) {
-        trail.record(dated(condition, "council.condition-moved", due).with("until", due.toString()));
+        auditLog.record(dated(condition, "council.condition-moved", due).with("until", due.toString()));
     }
 
     /** Records that the condition has a new owner. */
     void handedOn(FollowedCondition condition, UUID owner) {
-        trail.record(of(condition, "council.condition-handed-on").with("owner", owner.toString()));
+        auditLog.record(of(condition, "council.condition-handed-on").with("owner", owner.toString()));
     }
 
-    private static TrailEntry settled(FollowedCondition condition, String event, Instant at) {
+    private static AuditEntry settled(FollowedCondition condition, String event, Instant at) {
         return of(condition, event).with(SETTLED, at.toString());
     }
 
-    private static TrailEntry dated(FollowedCondition condition, String event, LocalDate due) {
-        TrailEntry entry = of(condition, event);
+    private static AuditEntry dated(FollowedCondition condition, String event, LocalDate due) {
+        AuditEntry entry = of(condition, event);
         return due.equals(condition.due())
                 ? entry
                 : entry.changed("due", condition.due().toString(), due.toString());
     }
 
-    private static TrailEntry of(FollowedCondition condition, String event) {
+    private static AuditEntry of(FollowedCondition condition, String event) {
         AuditStream stream = AuditStream.initiativeOrBody(condition.initiative(), condition.body());
-        return TrailEntry.of(stream, event)
+        return AuditEntry.of(stream, event)
                 .with("condition", condition.id().toString())
                 .with("round", condition.round().toString())
                 .with("text", condition.text());

@@ -27,7 +27,7 @@ import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
-import org.hito.audit.record.TrailedRows;
+import org.hito.audit.record.AuditedRows;
 import org.hito.council.item.OwnPapers;
 import org.hito.council.item.ReaderScope;
 import org.hito.council.round.Ballot.Way;
@@ -145,12 +145,12 @@ class CouncilRecords implements RecordDeclaration {
             SELECT '/rounds/' || r.id FROM council_round r JOIN council_item i ON i.id = r.item WHERE i.body = :id
             """;
 
-    private final TrailedRows rows;
+    private final AuditedRows rows;
     private final RoundList roundList;
     private final RoundAccess access;
     private final ReaderScope readers;
 
-    CouncilRecords(TrailedRows rows, RoundList roundList, RoundAccess access, ReaderScope readers) {
+    CouncilRecords(AuditedRows rows, RoundList roundList, RoundAccess access, ReaderScope readers) {
         this.rows = rows;
         this.roundList = roundList;
         this.access = access;

@@ -4,8 +4,8 @@ import java.time.LocalDate;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -13,15 +13,15 @@ import org.springframework.stereotype.Component;
 @Component
 class DecisionTrail {
 
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    DecisionTrail(Trail trail) {
-        this.trail = trail;
+    DecisionTrail(AuditLog auditLog) {
+        this.auditLog = auditLog;
     }
 
     void reviewed(Decision decision, @Nullable LocalDate due, String grounds) {
         Decision.Review before = decision.review();
-        trail.record(of(decision, due == null ? "council.review-done" : "council.review-planned")
+        auditLog.record(of(decision, due == null ? "council.review-done" : "council.review-planned")
                 .with("round", decision.id().toString())
                 .with("title", decision.title())
                 .with("due", text(due))
@@ -31,7 +31,7 @@ class DecisionTrail {
 
     void due(ReviewDue review) {
         UUID initiative = review.initiative();
-        trail.record(TrailEntry.of(
+        auditLog.record(AuditEntry.of(
                         AuditStream.initiativeOrBody(initiative, review.body()),
                         "council.review-due")
                 .with("round", review.round().toString())
@@ -40,14 +40,14 @@ class DecisionTrail {
     }
 
     void exported(String format, Map<String, String> filter) {
-        trail.record(TrailEntry.of(AuditStream.SYSTEM, "council.decisions-exported")
+        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "council.decisions-exported")
                 .with("format", format)
                 .with("filter", filter));
     }
 
-    private static TrailEntry of(Decision decision, String event) {
+    private static AuditEntry of(Decision decision, String event) {
         Decision.About about = decision.initiative();
-        return TrailEntry.of(
+        return AuditEntry.of(
                 about == null ? AuditStream.body(decision.body()) : AuditStream.initiative(about.id()), event);
     }
 

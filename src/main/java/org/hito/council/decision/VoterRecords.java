@@ -8,10 +8,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
-import org.hito.audit.ErasedWords;
+import org.hito.audit.ErasureTerms;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
-import org.hito.audit.record.TrailedRows;
+import org.hito.audit.record.AuditedRows;
 import org.hito.council.round.CouncilTrail;
 import org.hito.platform.PastMoment;
 import org.springframework.stereotype.Component;
@@ -28,9 +28,9 @@ class VoterRecords implements RecordDeclaration {
             .flatMap(Set::stream)
             .collect(Collectors.toUnmodifiableSet());
 
-    private final TrailedRows rows;
+    private final AuditedRows rows;
 
-    VoterRecords(TrailedRows rows) {
+    VoterRecords(AuditedRows rows) {
         this.rows = rows;
     }
 
@@ -64,8 +64,8 @@ class VoterRecords implements RecordDeclaration {
                                             JOIN council_item i ON i.id = r.item) called
                                         WHERE position('%s' IN voter) = 0
                                         """
-                                                .formatted(ErasedWords.MARK)),
-                                (event, name) -> ErasedWords.areMarkedIn(name) ? UNTOLD : name)
+                                                .formatted(ErasureTerms.MARK)),
+                                (event, name) -> ErasureTerms.areMarkedIn(name) ? UNTOLD : name)
                         .since("voter")
                         .repeating());
     }

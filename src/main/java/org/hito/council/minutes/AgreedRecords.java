@@ -11,7 +11,7 @@ import org.hito.audit.Comparison.Rows;
 import org.hito.audit.record.PageContent;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
-import org.hito.audit.record.TrailedRows;
+import org.hito.audit.record.AuditedRows;
 import org.springframework.stereotype.Component;
 
 /** Declares the record type of the action items agreed in sessions. */
@@ -23,9 +23,9 @@ class AgreedRecords implements RecordDeclaration {
     private static final String DROPPED = "council.task-dropped";
     private static final String REPORTED = "council.task-reported";
 
-    private final TrailedRows rows;
+    private final AuditedRows rows;
 
-    AgreedRecords(TrailedRows rows) {
+    AgreedRecords(AuditedRows rows) {
         this.rows = rows;
     }
 

@@ -3,8 +3,8 @@ package org.hito.council.minutes;
 import java.time.Instant;
 import java.util.Objects;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.springframework.stereotype.Component;
 
 /** Writes the audit entries of action items, in the stream of their body. */
@@ -13,30 +13,30 @@ class AgreedTrail {
 
     static final String SETTLED = "settledAt";
 
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    AgreedTrail(Trail trail) {
-        this.trail = trail;
+    AgreedTrail(AuditLog auditLog) {
+        this.auditLog = auditLog;
     }
 
     void agreed(AgreedTask task) {
-        trail.record(
+        auditLog.record(
                 of(task, "council.task-agreed").with("agreedAt", task.agreedAt().toString()));
     }
 
     void dropped(AgreedTask task, Instant at) {
-        trail.record(of(task, "council.task-dropped").with(SETTLED, at.toString()));
+        auditLog.record(of(task, "council.task-dropped").with(SETTLED, at.toString()));
     }
 
     void reported(AgreedTask task, AgreedStatus status, String told, Instant at) {
-        trail.record(of(task, "council.task-reported")
+        auditLog.record(of(task, "council.task-reported")
                 .with("agreedStatus", status.name())
                 .with("told", told)
                 .with(SETTLED, at.toString()));
     }
 
-    private static TrailEntry of(AgreedTask task, String event) {
-        return TrailEntry.of(AuditStream.body(task.body()), event)
+    private static AuditEntry of(AgreedTask task, String event) {
+        return AuditEntry.of(AuditStream.body(task.body()), event)
                 .with("task", task.id().toString())
                 .with("minutes", task.minutes().toString())
                 .with("point", task.point())

@@ -21,7 +21,7 @@ import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
-import org.hito.audit.record.TrailedRows;
+import org.hito.audit.record.AuditedRows;
 import org.hito.council.session.SessionAccess;
 import org.hito.council.session.SessionFormalities;
 import org.hito.council.session.SessionStatus;
@@ -54,10 +54,10 @@ class CouncilSessionRecords implements RecordDeclaration {
             CLOSED, SessionStatus.CLOSED,
             CANCELLED, SessionStatus.CANCELLED);
 
-    private final TrailedRows rows;
+    private final AuditedRows rows;
     private final SessionAccess access;
 
-    CouncilSessionRecords(TrailedRows rows, SessionAccess access) {
+    CouncilSessionRecords(AuditedRows rows, SessionAccess access) {
         this.rows = rows;
         this.access = access;
     }
@@ -381,7 +381,7 @@ class CouncilSessionRecords implements RecordDeclaration {
         Map<String, @Nullable Object> told = new LinkedHashMap<>();
         seat.forEach((name, value) -> told.put(String.valueOf(name), value));
         for (String moment : List.of("arrived", "left")) {
-            TrailedRows.moment(moment).accept(told);
+            AuditedRows.moment(moment).accept(told);
         }
         return told;
     }

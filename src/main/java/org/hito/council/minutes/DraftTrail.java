@@ -2,31 +2,31 @@ package org.hito.council.minutes;
 
 import java.time.LocalDate;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.springframework.stereotype.Component;
 
 /** Writes the audit entries for sharing and commenting on draft minutes. */
 @Component
 class DraftTrail {
 
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    DraftTrail(Trail trail) {
-        this.trail = trail;
+    DraftTrail(AuditLog auditLog) {
+        this.auditLog = auditLog;
     }
 
     void shared(Minutes minutes, LocalDate until) {
-        trail.record(of(minutes, "council.minutes-shared").with("until", until.toString()));
+        auditLog.record(of(minutes, "council.minutes-shared").with("until", until.toString()));
     }
 
     void commented(Minutes minutes, int point, String text) {
-        trail.record(
+        auditLog.record(
                 of(minutes, "council.minutes-commented").with("point", point).with("text", text));
     }
 
-    private static TrailEntry of(Minutes minutes, String event) {
-        return TrailEntry.of(AuditStream.body(minutes.body()), event)
+    private static AuditEntry of(Minutes minutes, String event) {
+        return AuditEntry.of(AuditStream.body(minutes.body()), event)
                 .with("minutes", minutes.id().toString())
                 .with("number", minutes.number());
     }

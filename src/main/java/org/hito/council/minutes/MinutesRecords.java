@@ -18,7 +18,7 @@ import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
-import org.hito.audit.record.TrailedRows;
+import org.hito.audit.record.AuditedRows;
 import org.hito.platform.CanonicalJson;
 import org.hito.platform.Sha256;
 import org.jspecify.annotations.Nullable;
@@ -37,11 +37,11 @@ class MinutesRecords implements RecordDeclaration {
             MinutesTrail.CARRIED, MinutesStatus.APPROVED,
             MinutesTrail.CLOSED, MinutesStatus.SIGNED);
 
-    private final TrailedRows rows;
+    private final AuditedRows rows;
     private final JsonMapper json;
     private final MinutesList minutesList;
 
-    MinutesRecords(TrailedRows rows, JsonMapper json, MinutesList minutesList) {
+    MinutesRecords(AuditedRows rows, JsonMapper json, MinutesList minutesList) {
         this.rows = rows;
         this.json = json;
         this.minutesList = minutesList;

@@ -3,8 +3,8 @@ package org.hito.council.minutes;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.platform.CurrentActor;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -22,18 +22,18 @@ class MinutesTrail {
     static final String CLOSED = "council.minutes-closed";
     static final String SIGNERS_CHANGED = "council.minutes-signers-changed";
 
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final CurrentActor currentActor;
 
-    MinutesTrail(Trail trail, CurrentActor currentActor) {
-        this.trail = trail;
+    MinutesTrail(AuditLog auditLog, CurrentActor currentActor) {
+        this.auditLog = auditLog;
         this.currentActor = currentActor;
     }
 
     /** Minutes are generated, so the entry's author is the process. */
     void drafted(Minutes minutes, String digestOfCopy) {
         currentActor.asProcess(() -> {
-            trail.record(of(minutes, DRAFTED)
+            auditLog.record(of(minutes, DRAFTED)
                     .with("session", text(minutes.session()))
                     .with("digest", minutes.digest())
                     .with("digestOfCopy", digestOfCopy)
@@ -47,18 +47,18 @@ class MinutesTrail {
 
     /** Records that a user requested the minutes of a written vote. */
     void told(Minutes minutes, String title) {
-        trail.record(of(minutes, "council.vote-told")
+        auditLog.record(of(minutes, "council.vote-told")
                 .with("round", text(minutes.round()))
                 .with("title", title));
     }
 
     /** Records additional minutes, written by the current user, and links them to the minutes that they correct. */
     void corrected(Minutes minutes, Minutes.Link corrects, String words, String digestOfCopy) {
-        trail.record(of(minutes, "council.minutes-corrected")
+        auditLog.record(of(minutes, "council.minutes-corrected")
                 .with("corrects", corrects.id().toString())
                 .with("corrected", corrects.number())
                 .with("text", words));
-        trail.record(of(minutes, DRAFTED)
+        auditLog.record(of(minutes, DRAFTED)
                 .with("corrects", corrects.id().toString())
                 .with("digest", minutes.digest())
                 .with("digestOfCopy", digestOfCopy)
@@ -75,27 +75,27 @@ class MinutesTrail {
             Map<String, @Nullable Object> told,
             String digest,
             String digestOfCopy) {
-        TrailEntry entry = of(minutes, change.event());
+        AuditEntry entry = of(minutes, change.event());
         for (var it : told.entrySet()) {
             entry = entry.with(it.getKey(), it.getValue());
         }
-        trail.record(entry.with("digest", digest).with("digestOfCopy", digestOfCopy));
+        auditLog.record(entry.with("digest", digest).with("digestOfCopy", digestOfCopy));
     }
 
     void signersChanged(Minutes minutes, UUID chair, UUID secretary) {
-        trail.record(
+        auditLog.record(
                 of(minutes, SIGNERS_CHANGED).with("chair", chair.toString()).with("secretary", secretary.toString()));
     }
 
     void approved(Minutes minutes, Minutes.Approval approval) {
-        trail.record(of(minutes, approval.round() == null ? APPROVED : CARRIED)
+        auditLog.record(of(minutes, approval.round() == null ? APPROVED : CARRIED)
                 .with("digest", minutes.digest())
                 .with("approvedAt", approval.at().toString())
                 .with("approvedBy", approval.by().toString()));
     }
 
     void signed(Minutes minutes, Minutes.Signature signature) {
-        trail.record(of(minutes, "council.minutes-signed")
+        auditLog.record(of(minutes, "council.minutes-signed")
                 .with("signsAs", signature.as().name())
                 .with("statement", signature.statement())
                 .with("identityCheck", signature.identity().method().name())
@@ -109,18 +109,18 @@ class MinutesTrail {
      * @param spanish SHA-256 of the Spanish PDF, in hex
      */
     void closed(Minutes minutes, String checkpoint, String spanish, String english) {
-        trail.record(of(minutes, CLOSED)
+        auditLog.record(of(minutes, CLOSED)
                 .with("checkpoint", checkpoint)
                 .with("paper", spanish)
                 .with("paperOfCopy", english));
     }
 
     void wrongPassword(Minutes minutes) {
-        trail.record(of(minutes, "council.minutes-signature-refused"));
+        auditLog.record(of(minutes, "council.minutes-signature-refused"));
     }
 
-    private static TrailEntry of(Minutes minutes, String event) {
-        return TrailEntry.of(AuditStream.body(minutes.body()), event)
+    private static AuditEntry of(Minutes minutes, String event) {
+        return AuditEntry.of(AuditStream.body(minutes.body()), event)
                 .with("minutes", minutes.id().toString())
                 .with("number", minutes.number());
     }

@@ -4,7 +4,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.command.ApiView;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
@@ -38,7 +38,7 @@ public class AnswerQuestion
     private final RoundAccess access;
     private final Initiatives initiatives;
     private final CurrentActor currentActor;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final Clock clock;
     private final QuestionsOfItem questions;
 
@@ -47,14 +47,14 @@ public class AnswerQuestion
             RoundAccess access,
             Initiatives initiatives,
             CurrentActor currentActor,
-            Trail trail,
+            AuditLog auditLog,
             Clock clock,
             QuestionsOfItem questions) {
         this.table = table;
         this.access = access;
         this.initiatives = initiatives;
         this.currentActor = currentActor;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.clock = clock;
         this.questions = questions;
     }
@@ -92,7 +92,7 @@ public class AnswerQuestion
         String answer = input.validate(check);
         Instant now = clock.instant();
         table.answer(context.question().id(), currentActor.person(), now, answer);
-        trail.record(AskDirector.entry(context.item(), "council.question-answered", context.question())
+        auditLog.record(AskDirector.entry(context.item(), "council.question-answered", context.question())
                 .with("text", answer)
                 .with(AskDirector.AT, now.toString()));
         return context;

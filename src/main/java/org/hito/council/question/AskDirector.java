@@ -3,8 +3,8 @@ package org.hito.council.question;
 import java.util.List;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.command.ApiView;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
@@ -29,12 +29,12 @@ public class AskDirector
         implements InputCommand<RoundContext, SentText, None>, ApiView<RoundContext, List<QuestionsOfItem.Asked>> {
 
     private final QuestionTable table;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final QuestionsOfItem questions;
 
-    AskDirector(QuestionTable table, Trail trail, QuestionsOfItem questions) {
+    AskDirector(QuestionTable table, AuditLog auditLog, QuestionsOfItem questions) {
         this.table = table;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.questions = questions;
     }
 
@@ -57,7 +57,7 @@ public class AskDirector
         MemberQuestion question =
                 new MemberQuestion(UUID.randomUUID(), item.id(), reader.person(), reader.now(), text, null, null, null);
         table.add(question);
-        trail.record(entry(item, "council.question-asked", question)
+        auditLog.record(entry(item, "council.question-asked", question)
                 .with("text", text)
                 .with(AT, question.askedAt().toString()));
         return None.NONE;
@@ -71,9 +71,9 @@ public class AskDirector
     /** The audit field for the time of the question or answer. */
     static final String AT = "saidAt";
 
-    static TrailEntry entry(Item item, String event, MemberQuestion question) {
+    static AuditEntry entry(Item item, String event, MemberQuestion question) {
         UUID initiative = item.initiative();
-        return TrailEntry.of(
+        return AuditEntry.of(
                         AuditStream.initiativeOrBody(initiative, item.body()), event)
                 .with("item", item.id().toString())
                 .with("title", item.title())

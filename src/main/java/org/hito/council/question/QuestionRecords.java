@@ -9,16 +9,16 @@ import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
-import org.hito.audit.record.TrailedRows;
+import org.hito.audit.record.AuditedRows;
 import org.springframework.stereotype.Component;
 
 /** Declares the questions that members put to the director, and the answers. Every vote on the item shows them. */
 @Component
 class QuestionRecords implements RecordDeclaration {
 
-    private final TrailedRows rows;
+    private final AuditedRows rows;
 
-    QuestionRecords(TrailedRows rows) {
+    QuestionRecords(AuditedRows rows) {
         this.rows = rows;
     }
 

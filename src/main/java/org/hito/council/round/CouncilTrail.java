@@ -9,8 +9,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.council.item.Item;
 import org.hito.council.item.LapseConsequence;
 import org.hito.council.item.OwnPapers;
@@ -52,12 +52,12 @@ public class CouncilTrail {
     /** The event of a secret ballot, which records who voted but not how. */
     public static final String SECRET = "council.secret-ballot-cast";
 
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final People people;
     private final Initiatives initiatives;
 
-    CouncilTrail(Trail trail, People people, Initiatives initiatives) {
-        this.trail = trail;
+    CouncilTrail(AuditLog auditLog, People people, Initiatives initiatives) {
+        this.auditLog = auditLog;
         this.people = people;
         this.initiatives = initiatives;
     }
@@ -66,7 +66,7 @@ public class CouncilTrail {
     void submitted(Item item, boolean onlyInSession) {
         Map<String, String> evidence = new LinkedHashMap<>();
         item.papers().forEach(paper -> evidence.put(paper.name(), paper.sha256()));
-        TrailEntry entry = of(item, "council.item-submitted")
+        AuditEntry entry = of(item, "council.item-submitted")
                 .with("item", item.id().toString())
                 .with("body", item.body().toString())
                 .with("title", item.title())
@@ -82,17 +82,17 @@ public class CouncilTrail {
                 .with("submitter", item.submitter().toString())
                 .with("submittedAt", item.submittedAt().toString())
                 .evidence(evidence);
-        trail.record(item.secret() ? entry.with("secret", true) : entry);
+        auditLog.record(item.secret() ? entry.with("secret", true) : entry);
     }
 
     void madeSecret(Item item, boolean secret) {
-        trail.record(of(item, secret ? "council.secret-vote-asked" : "council.open-vote-asked")
+        auditLog.record(of(item, secret ? "council.secret-vote-asked" : "council.open-vote-asked")
                 .with("item", item.id().toString())
                 .with("title", item.title()));
     }
 
     void opened(Round round) {
-        TrailEntry entry = of(round, "council.round-opened")
+        AuditEntry entry = of(round, "council.round-opened")
                 .with("roll", round.roll().stream().map(CouncilTrail::seat).toList())
                 .with(
                         "sectors",
@@ -108,12 +108,12 @@ public class CouncilTrail {
                 .with("openedAt", round.openedAt().toString())
                 .with("deadline", round.deadline().toString())
                 .with("possible", sentences(round.sentences()));
-        trail.record(round.secret() ? entry.with("secret", true) : entry);
+        auditLog.record(round.secret() ? entry.with("secret", true) : entry);
     }
 
     /** Records that the seat has voted, but not how. */
     void castInSecret(Round round, RollSeat seat, Instant at) {
-        trail.record(seat(round, seat, SECRET)
+        auditLog.record(seat(round, seat, SECRET)
                 .with("person", text(seat.voter()))
                 .with("voter", name(seat.voter()))
                 .with("castAt", at.toString())
@@ -122,7 +122,7 @@ public class CouncilTrail {
 
     /** Records that the key of a secret vote is lost or that its encrypted ballots were altered. */
     void unreadable(Round round) {
-        trail.record(of(round, "council.secret-votes-unreadable"));
+        auditLog.record(of(round, "council.secret-votes-unreadable"));
     }
 
     void cast(Round round, Round.Cast cast, Ballot ballot) {
@@ -137,7 +137,7 @@ public class CouncilTrail {
                     cast.before() == null ? "council.choice-cast" : "council.choice-changed");
             return;
         }
-        TrailEntry entry = of(round, event(cast))
+        AuditEntry entry = of(round, event(cast))
                 .with("seat", seat.seat().toString())
                 .with("institution", seat.institution())
                 .with("vote", ballot.vote().name())
@@ -147,11 +147,11 @@ public class CouncilTrail {
         entry = seat.votedBySubstitute() ? entry.with("for", text(seat.holder())) : entry;
         Ballot before = cast.before();
         entry = before == null ? entry : entry.with("before", ballot(before)).with("after", ballot(ballot));
-        trail.record(entry.with("possible", sentences(round.sentences())));
+        auditLog.record(entry.with("possible", sentences(round.sentences())));
     }
 
     private void chosen(Round round, Choice choice, RollSeat seat, Ballot ballot, String event) {
-        trail.record(given(seat(round, seat, event), ballot)
+        auditLog.record(given(seat(round, seat, event), ballot)
                 .with("person", ballot.person().toString())
                 .with("marked", ballot.chosen())
                 .with("chosen", choice.named(ballot.chosen()))
@@ -159,7 +159,7 @@ public class CouncilTrail {
     }
 
     /** Adds who cast the ballot and when, and the time of any change. */
-    private TrailEntry given(TrailEntry entry, Ballot ballot) {
+    private AuditEntry given(AuditEntry entry, Ballot ballot) {
         return entry.with("castBy", ballot.person().toString())
                 .with("voter", name(ballot.person()))
                 .with("castAt", ballot.castAt().toString())
@@ -182,20 +182,20 @@ public class CouncilTrail {
 
     public void recused(Round round, RollSeat seat, RollSeat.Recusal recusal) {
         boolean directs = recusal.kind() == RecusalKind.OWN_ITEM;
-        TrailEntry entry = directs
+        AuditEntry entry = directs
                 ? held(round, seat, "council.recusal-of-director")
                 : seat(round, seat, "council.recusal-declared");
-        trail.record(withdrawn(round, seat, entry).with("grounds", recusal.grounds()));
+        auditLog.record(withdrawn(round, seat, entry).with("grounds", recusal.grounds()));
     }
 
     void rollChanged(Round round, RollSeat seat) {
-        trail.record(held(round, seat, "council.roll-changed")
+        auditLog.record(held(round, seat, "council.roll-changed")
                 .with("substitute", text(seat.substitute()))
                 .with("vacated", seat.vacated()));
     }
 
     void candidatesWithdrawn(Round round, List<Integer> options) {
-        trail.record(of(round, "council.candidate-withdrawn")
+        auditLog.record(of(round, "council.candidate-withdrawn")
                 .with(
                         "withdrawnCandidates",
                         Objects.requireNonNull(round.item().choice()).named(options))
@@ -203,7 +203,7 @@ public class CouncilTrail {
     }
 
     void attended(Round round) {
-        trail.record(of(round, "council.attendance-noted")
+        auditLog.record(of(round, "council.attendance-noted")
                 .with(
                         "attending",
                         round.roll().stream()
@@ -215,34 +215,34 @@ public class CouncilTrail {
 
     /** Records a vote by phone, or its member's objection to how it was recorded. */
     public void phone(Round round, RollSeat seat, String event, @Nullable String grounds) {
-        trail.record(seat(round, seat, event).with("objection", grounds));
+        auditLog.record(seat(round, seat, event).with("objection", grounds));
     }
 
     public void claimed(Round round, RollSeat seat, RecusalClaim claim) {
-        trail.record(held(round, seat, "council.recusal-claimed")
+        auditLog.record(held(round, seat, "council.recusal-claimed")
                 .with("claim", claim.id().toString())
                 .with("grounds", claim.grounds()));
     }
 
     public void ruled(Round round, RollSeat seat, RecusalClaim claim, RecusalClaim.Ruling ruling) {
-        TrailEntry entry = held(round, seat, ruling.upheld() ? "council.recusal-upheld" : "council.recusal-dismissed")
+        AuditEntry entry = held(round, seat, ruling.upheld() ? "council.recusal-upheld" : "council.recusal-dismissed")
                 .with("claim", claim.id().toString())
                 .with("reasons", ruling.reasons());
-        trail.record(ruling.upheld() ? withdrawn(round, seat, entry) : entry);
+        auditLog.record(ruling.upheld() ? withdrawn(round, seat, entry) : entry);
     }
 
-    private static TrailEntry seat(Round round, RollSeat seat, String event) {
+    private static AuditEntry seat(Round round, RollSeat seat, String event) {
         return of(round, event).with("seat", seat.seat().toString()).with("institution", seat.institution());
     }
 
     /** For an action by another person: adds the seat's holder, so that the entry can be found by them. */
-    private static TrailEntry held(Round round, RollSeat seat, String event) {
+    private static AuditEntry held(Round round, RollSeat seat, String event) {
         return seat(round, seat, event).with("holder", text(seat.holder()));
     }
 
-    private static TrailEntry withdrawn(Round round, RollSeat seat, TrailEntry entry) {
+    private static AuditEntry withdrawn(Round round, RollSeat seat, AuditEntry entry) {
         RollSeat.Recusal recusal = seat.recusal();
-        TrailEntry told = entry.with("possible", sentences(round.sentences()))
+        AuditEntry told = entry.with("possible", sentences(round.sentences()))
                 .with("recusedAt", recusal == null ? null : text(recusal.at()));
         return seat.ballot() == null ? told : told.with("withdrawn", ballot(seat.ballot()));
     }
@@ -250,7 +250,7 @@ public class CouncilTrail {
     void ended(Round round, Tally tally) {
         Round.End end = round.end();
         Outcome outcome = end.outcome();
-        TrailEntry entry = of(round, ended(round))
+        AuditEntry entry = of(round, ended(round))
                 .with("outcome", outcome == null ? null : outcome.name())
                 .with("endedBy", end.by() == null ? null : end.by().name())
                 .with("grounds", end.grounds())
@@ -262,12 +262,12 @@ public class CouncilTrail {
         ChoiceCount choice = round.choice();
         entry = choice == null ? entry : entry.with("chosen", choice.chosen());
         List<Said> secret = round.secretVotes();
-        trail.record(
+        auditLog.record(
                 secret == null
                         ? entry
                         : entry.with("secretVotes", secret).with("secretGrounds", round.secretGrounds()));
         for (Condition condition : round.conditions()) {
-            trail.record(of(round, "council.condition-set")
+            auditLog.record(of(round, "council.condition-set")
                     .with("text", condition.text())
                     .with("due", condition.due().toString())
                     .with("setAt", text(end.at()))
@@ -320,27 +320,27 @@ public class CouncilTrail {
 
     private void spoken(Round round, Round.Cast cast, Ballot ballot, String event) {
         RollSeat seat = cast.seat();
-        TrailEntry entry = given(seat(round, seat, event), ballot)
+        AuditEntry entry = given(seat(round, seat, event), ballot)
                 .with("person", ballot.person().toString())
                 .with("vote", ballot.vote().name())
                 .with("grounds", ballot.grounds())
                 .with("conditions", conditions(ballot.conditions()));
         Ballot before = cast.before();
         entry = before == null ? entry : entry.with("before", ballot(before)).with("after", ballot(ballot));
-        trail.record(entry.with("possible", sentences(round.sentences())));
+        auditLog.record(entry.with("possible", sentences(round.sentences())));
     }
 
     void consentAsked(Round round, Instant until) {
-        trail.record(of(round, "council.consent-asked").with("until", until.toString()));
+        auditLog.record(of(round, "council.consent-asked").with("until", until.toString()));
     }
 
     void consentRefused(Round round, RollSeat seat) {
-        trail.record(seat(round, seat, "council.consent-refused"));
+        auditLog.record(seat(round, seat, "council.consent-refused"));
     }
 
     /** Records that a present seat did not object in time. */
     void agreed(Round round, RollSeat seat, Ballot ballot) {
-        trail.record(given(seat(round, seat, "council.ballot-by-silence"), ballot)
+        auditLog.record(given(seat(round, seat, "council.ballot-by-silence"), ballot)
                 .with("person", ballot.person().toString())
                 .with("vote", ballot.vote().name())
                 .with("grounds", null)
@@ -350,7 +350,7 @@ public class CouncilTrail {
     /** @param session that will take the matter up, or null if the body is called again without one */
     void adjourned(Round round, @Nullable UUID session) {
         Round.End end = round.end();
-        trail.record(of(round, "council.round-adjourned")
+        auditLog.record(of(round, "council.round-adjourned")
                 .with("grounds", end.grounds())
                 .with("endedBy", end.by() == null ? null : end.by().name())
                 .with("closedAt", text(end.at()))
@@ -360,7 +360,7 @@ public class CouncilTrail {
 
     /** Records the ballots carried over when a written vote resumes after being postponed to a session. */
     void kept(Round round, Round before, List<UUID> seats) {
-        trail.record(of(round, "council.ballots-kept")
+        auditLog.record(of(round, "council.ballots-kept")
                 .with("ballots", seats.size())
                 .with("from", before.id().toString())
                 .with("seats", seats.stream().map(UUID::toString).sorted().toList())
@@ -368,33 +368,33 @@ public class CouncilTrail {
     }
 
     void resumed(Round round, @Nullable String grounds) {
-        trail.record(of(round, "council.round-resumed")
+        auditLog.record(of(round, "council.round-resumed")
                 .with("grounds", grounds)
                 .with("resumedAt", text(round.end().resumedAt())));
     }
 
     void calledAgain(Round round, String situation, String grounds) {
-        trail.record(of(round, "council.round-called-again")
+        auditLog.record(of(round, "council.round-called-again")
                 .with("situation", situation)
                 .with("grounds", grounds));
     }
 
     void reopened(Round round, UUID again, String grounds) {
-        trail.record(of(round, "council.decision-reopened")
+        auditLog.record(of(round, "council.decision-reopened")
                 .with("item", again.toString())
                 .with("supersedes", round.item().id().toString())
                 .with("grounds", grounds));
     }
 
     void withdrawn(Round round) {
-        trail.record(of(round, "council.round-withdrawn")
+        auditLog.record(of(round, "council.round-withdrawn")
                 .with("closedAt", text(round.end().at()))
                 .with("tally", counts(round.tally())));
     }
 
     /** Records that the submitter withdrew the matter because it contained an error. */
     void takenBack(Round round) {
-        trail.record(of(round, "council.question-taken-back")
+        auditLog.record(of(round, "council.question-taken-back")
                 .with("grounds", round.end().grounds())
                 .with("closedAt", text(round.end().at()))
                 .with("tally", counts(round.tally())));
@@ -402,26 +402,26 @@ public class CouncilTrail {
 
     /** Records a deadline that the chair set within the limits of the rule. */
     void deadlineSet(Round round, Instant deadline, @Nullable String grounds) {
-        trail.record(of(round, "council.deadline-set")
+        auditLog.record(of(round, "council.deadline-set")
                 .with("grounds", grounds)
                 .changed("deadline", round.deadline().toString(), deadline.toString()));
     }
 
     void deadlineMoved(Round round, Instant deadline) {
-        trail.record(of(round, "council.deadline-moved")
+        auditLog.record(of(round, "council.deadline-moved")
                 .changed("deadline", round.deadline().toString(), deadline.toString()));
     }
 
-    private static TrailEntry of(Round round, String event) {
+    private static AuditEntry of(Round round, String event) {
         return of(round.item(), event)
                 .with("round", round.id().toString())
                 .with("number", round.number())
                 .with("title", round.item().title());
     }
 
-    private static TrailEntry of(Item item, String event) {
+    private static AuditEntry of(Item item, String event) {
         UUID initiative = item.initiative();
-        return TrailEntry.of(
+        return AuditEntry.of(
                 AuditStream.initiativeOrBody(initiative, item.body()), event);
     }
 

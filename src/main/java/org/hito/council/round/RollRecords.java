@@ -15,7 +15,7 @@ import org.hito.audit.Comparison.Reading;
 import org.hito.audit.Comparison.Rows;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
-import org.hito.audit.record.TrailedRows;
+import org.hito.audit.record.AuditedRows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -58,9 +58,9 @@ class RollRecords implements RecordDeclaration {
               OR s.recused_at = greatest(r.opened_at, f.resumed_at) AND s.recusal = 'OWN_ITEM', true)
             """;
 
-    private final TrailedRows rows;
+    private final AuditedRows rows;
 
-    RollRecords(TrailedRows rows) {
+    RollRecords(AuditedRows rows) {
         this.rows = rows;
     }
 

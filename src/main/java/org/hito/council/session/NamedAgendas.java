@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.council.session.UsualAgendas.UsualAgenda;
 import org.hito.platform.Ids;
 import org.hito.platform.NotFound;
@@ -28,12 +28,12 @@ public class NamedAgendas {
 
     private final JdbcClient jdbc;
     private final JsonMapper json;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    NamedAgendas(JdbcClient jdbc, JsonMapper json, Trail trail) {
+    NamedAgendas(JdbcClient jdbc, JsonMapper json, AuditLog auditLog) {
         this.jdbc = jdbc;
         this.json = json;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     /** By name. */
@@ -88,7 +88,7 @@ public class NamedAgendas {
     }
 
     private void record(String event, UUID body, String name) {
-        trail.record(TrailEntry.of(AuditStream.body(body), event)
+        auditLog.record(AuditEntry.of(AuditStream.body(body), event)
                 .with("body", body.toString())
                 .with("name", name));
     }

@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.None;
@@ -56,7 +56,7 @@ public class ProposeForAgenda
     private final RoundAccess access;
     private final Proposals proposals;
     private final Team team;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final CurrentActor currentActor;
     private final Clock clock;
 
@@ -65,14 +65,14 @@ public class ProposeForAgenda
             RoundAccess access,
             Proposals proposals,
             Team team,
-            Trail trail,
+            AuditLog auditLog,
             CurrentActor currentActor,
             Clock clock) {
         this.items = items;
         this.access = access;
         this.proposals = proposals;
         this.team = team;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.currentActor = currentActor;
         this.clock = clock;
     }
@@ -123,7 +123,7 @@ public class ProposeForAgenda
         if (!proposals.add(id, currentActor.person(), clock.instant())) {
             throw StateMoved.slip("problem.item-proposed");
         }
-        trail.record(TrailEntry.of(
+        auditLog.record(AuditEntry.of(
                         AuditStream.initiative(Objects.requireNonNull(item.initiative())), "council.item-proposed")
                 .with("item", id.toString())
                 .with("body", item.body().toString())

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.council.body.Seat;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -16,14 +16,14 @@ import org.springframework.stereotype.Component;
 @Component
 class SessionTrail {
 
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    SessionTrail(Trail trail) {
-        this.trail = trail;
+    SessionTrail(AuditLog auditLog) {
+        this.auditLog = auditLog;
     }
 
     void convened(Session session) {
-        trail.record(of(session, "council.session-convened")
+        auditLog.record(of(session, "council.session-convened")
                 .with("mode", session.mode().name())
                 .with("place", session.place())
                 .with("notice", session.notice())
@@ -37,13 +37,13 @@ class SessionTrail {
     }
 
     void moved(Session before, Session after, @Nullable String urgency) {
-        trail.record(of(after, "council.session-moved")
+        auditLog.record(of(after, "council.session-moved")
                 .with("from", before.planned().toString())
                 .with("grounds", urgency));
     }
 
     void opened(Session session, List<SessionSeat> seats, Instant at) {
-        trail.record(of(session, "council.session-opened")
+        auditLog.record(of(session, "council.session-opened")
                 .with("present", seats.stream().filter(SessionSeat::present).count())
                 .with("seats", seats.size())
                 .with("roll", seats.stream().map(SessionTrail::seat).toList())
@@ -52,7 +52,7 @@ class SessionTrail {
     }
 
     void seatsChanged(Session session, List<SessionSeat> seats) {
-        trail.record(of(session, "council.session-seats-changed")
+        auditLog.record(of(session, "council.session-seats-changed")
                 .with("roll", seats.stream().map(SessionTrail::seat).toList())
                 .with("holders", holders(seats)));
     }
@@ -63,7 +63,7 @@ class SessionTrail {
 
     void attendanceCorrected(
             Session session, SessionSeat before, SessionSeat after, List<SessionSeat> seats, String grounds) {
-        trail.record(of(session, "council.attendance-corrected")
+        auditLog.record(of(session, "council.attendance-corrected")
                 .with("seat", after.seat().toString())
                 .with("institution", after.institution())
                 .changed("mode", before.mode().name(), after.mode().name())
@@ -78,14 +78,14 @@ class SessionTrail {
     }
 
     void relocated(Session session, SessionMode mode, String place) {
-        trail.record(of(session, "council.session-relocated")
+        auditLog.record(of(session, "council.session-relocated")
                 .with("mode", mode.name())
                 .with("place", place));
     }
 
     /** Records that a member arrived, left or is now represented by a substitute. */
     void attended(Session session, SessionSeat before, SessionSeat after) {
-        trail.record(of(session, event(after))
+        auditLog.record(of(session, event(after))
                 .with("seat", after.seat().toString())
                 .with("institution", after.institution())
                 .with("person", text(after.person()))
@@ -96,7 +96,7 @@ class SessionTrail {
     void officeChanged(Session session, Office office, Officers officers) {
         UUID person = officers.current(office).orElse(null);
         String event = office == Office.CHAIR ? "council.session-chair-named" : "council.session-secretary-named";
-        trail.record(of(session, person == null ? "council.session-office-ended" : event)
+        auditLog.record(of(session, person == null ? "council.session-office-ended" : event)
                 .with(
                         "person",
                         text(person == null ? session.officers().current(office).orElse(null) : person))
@@ -124,7 +124,7 @@ class SessionTrail {
     }
 
     void pointOpened(Session session, AgendaPoint point, UUID round, int present, int needed, boolean quorum) {
-        trail.record(of(session, point, quorum ? "council.point-opened" : "council.point-without-quorum")
+        auditLog.record(of(session, point, quorum ? "council.point-opened" : "council.point-without-quorum")
                 .with("round", round.toString())
                 .with("present", present)
                 .with("needed", needed));
@@ -132,30 +132,30 @@ class SessionTrail {
 
     /** Records that an information-only item was opened, without a round. */
     void takenUp(Session session, AgendaPoint point, int present) {
-        trail.record(of(session, point, "council.point-taken-up").with("present", present));
+        auditLog.record(of(session, point, "council.point-taken-up").with("present", present));
     }
 
     void heard(Session session, AgendaPoint point) {
-        trail.record(of(session, point, "council.point-heard"));
+        auditLog.record(of(session, point, "council.point-heard"));
     }
 
     void arranged(Session session, List<AgendaPoint> agenda) {
-        trail.record(of(session, "council.agenda-arranged")
+        auditLog.record(of(session, "council.agenda-arranged")
                 .with("agenda", agenda.stream().map(SessionTrail::slot).toList()));
     }
 
     void paper(Session session, AgendaPoint point, AgendaPaper paper, String event) {
-        trail.record(of(session, point, event)
+        auditLog.record(of(session, point, event)
                 .with("name", paper.name())
                 .evidence(Map.of(paper.id().toString(), paper.sha256())));
     }
 
     void guest(Session session, AgendaPoint point, String name, String event) {
-        trail.record(of(session, point, event).with("name", name));
+        auditLog.record(of(session, point, event).with("name", name));
     }
 
     void apologies(Session session, Seat seat, boolean comes, @Nullable String grounds) {
-        trail.record(of(session, comes ? "council.apologies-taken-back" : "council.apologies-sent")
+        auditLog.record(of(session, comes ? "council.apologies-taken-back" : "council.apologies-sent")
                 .with("seat", seat.id().toString())
                 .with("institution", seat.institution())
                 .with("grounds", grounds));
@@ -171,48 +171,48 @@ class SessionTrail {
     }
 
     void pointEnded(Session session, AgendaPoint point, AgendaStatus status) {
-        trail.record(of(session, point, "council.point-ended").with("status", status.name()));
+        auditLog.record(of(session, point, "council.point-ended").with("status", status.name()));
     }
 
     void added(Session session, AgendaPoint point, @Nullable String urgency) {
-        trail.record(of(session, point, "council.point-added").with("grounds", urgency));
+        auditLog.record(of(session, point, "council.point-added").with("grounds", urgency));
     }
 
     void leftOut(Session session, AgendaPoint point, @Nullable String grounds, boolean writtenVote) {
-        trail.record(of(session, point, "council.point-left-out")
+        auditLog.record(of(session, point, "council.point-left-out")
                 .with("grounds", grounds)
                 .with("writtenVote", writtenVote));
     }
 
     void objected(Session session, AgendaPoint point, SessionSeat seat, String objection) {
-        trail.record(of(session, point, "council.hand-objected")
+        auditLog.record(of(session, point, "council.hand-objected")
                 .with("seat", seat.seat().toString())
                 .with("institution", seat.institution())
                 .with("grounds", objection));
     }
 
     void formalities(Session session, Formalities formalities, String event) {
-        trail.record(of(session, event)
+        auditLog.record(of(session, event)
                 .with("sessionType", formalities.typeName())
                 .with("agendaApproved", formalities.agendaApproved()));
     }
 
     void remarked(Session session, SessionRemark remark) {
         UUID member = remark.member();
-        TrailEntry entry = member == null
+        AuditEntry entry = member == null
                 ? of(session, "council.session-remarked")
                 : of(session, "council.session-remarked-for").with("person", member.toString());
-        trail.record(entry.with("text", remark.text()));
+        auditLog.record(entry.with("text", remark.text()));
     }
 
     void cancelled(Session session, String grounds, Instant at) {
-        trail.record(of(session, "council.session-cancelled")
+        auditLog.record(of(session, "council.session-cancelled")
                 .with("grounds", grounds)
                 .with("endedAt", at.toString()));
     }
 
     void closed(Session session) {
-        trail.record(of(session, "council.session-closed")
+        auditLog.record(of(session, "council.session-closed")
                 .with(
                         "agenda",
                         session.agenda().stream().map(SessionTrail::point).toList())
@@ -220,15 +220,15 @@ class SessionTrail {
                 .with("endedAt", text(session.ended())));
     }
 
-    private static TrailEntry of(Session session, AgendaPoint point, String event) {
+    private static AuditEntry of(Session session, AgendaPoint point, String event) {
         return of(session, event)
                 .with("number", point.number())
                 .with("title", point.title())
                 .with("item", point.item().toString());
     }
 
-    private static TrailEntry of(Session session, String event) {
-        return TrailEntry.of(AuditStream.body(session.body()), event)
+    private static AuditEntry of(Session session, String event) {
+        return AuditEntry.of(AuditStream.body(session.body()), event)
                 .with("session", session.id().toString())
                 .with("body", session.body().toString())
                 .with("planned", session.planned().toString());

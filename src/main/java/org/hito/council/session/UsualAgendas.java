@@ -3,8 +3,8 @@ package org.hito.council.session;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -27,12 +27,12 @@ public class UsualAgendas {
 
     private final JdbcClient jdbc;
     private final JsonMapper json;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    UsualAgendas(JdbcClient jdbc, JsonMapper json, Trail trail) {
+    UsualAgendas(JdbcClient jdbc, JsonMapper json, AuditLog auditLog) {
         this.jdbc = jdbc;
         this.json = json;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     public Optional<UsualAgenda> of(UUID body) {
@@ -51,7 +51,7 @@ public class UsualAgendas {
                         """)
                 .params(body, json.writeValueAsString(agenda.points()), agenda.anyOther())
                 .update();
-        trail.record(TrailEntry.of(AuditStream.body(body), "council.usual-agenda-kept")
+        auditLog.record(AuditEntry.of(AuditStream.body(body), "council.usual-agenda-kept")
                 .with("body", body.toString())
                 .with("points", agenda.points().size()));
     }

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.None;
@@ -38,13 +38,13 @@ public class WithdrawProposal
 
     private final RoundAccess access;
     private final Proposals proposals;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final CurrentActor currentActor;
 
-    WithdrawProposal(RoundAccess access, Proposals proposals, Trail trail, CurrentActor currentActor) {
+    WithdrawProposal(RoundAccess access, Proposals proposals, AuditLog auditLog, CurrentActor currentActor) {
         this.access = access;
         this.proposals = proposals;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.currentActor = currentActor;
     }
 
@@ -63,7 +63,7 @@ public class WithdrawProposal
         Item item = proposed.item();
         UUID id = item.id();
         proposals.taken(List.of(id));
-        trail.record(TrailEntry.of(
+        auditLog.record(AuditEntry.of(
                         AuditStream.initiative(Objects.requireNonNull(item.initiative())), "council.proposal-withdrawn")
                 .with("item", id.toString())
                 .with("body", item.body().toString())

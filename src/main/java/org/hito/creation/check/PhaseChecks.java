@@ -3,8 +3,8 @@ package org.hito.creation.check;
 import java.util.List;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.council.rule.Reason;
 import org.hito.initiative.Phase;
 import org.hito.platform.Sha256;
@@ -18,12 +18,12 @@ public class PhaseChecks {
 
     private final JdbcClient jdbc;
     private final JsonMapper json;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    PhaseChecks(JdbcClient jdbc, JsonMapper json, Trail trail) {
+    PhaseChecks(JdbcClient jdbc, JsonMapper json, AuditLog auditLog) {
         this.jdbc = jdbc;
         this.json = json;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     /** Stores and logs the result, unless it is unchanged. */
@@ -39,7 +39,7 @@ public class PhaseChecks {
                         """)
                 .params(initiative, phase.name(), round, check.kind().name(), finding)
                 .update();
-        trail.record(TrailEntry.of(
+        auditLog.record(AuditEntry.of(
                         AuditStream.initiative(initiative),
                         check.met() ? "initiative.check-met" : "initiative.check-not-met")
                 .with("check", check.kind().name())

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.ChangeLog;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.creation.phase.Registrations;
 import org.hito.creation.phase.TeamOptions;
 import org.hito.initiative.Initiative;
@@ -53,7 +53,7 @@ class CorrectRegistration {
     private final TeamOptions options;
     private final Initiatives initiatives;
     private final InitiativeAccess access;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final CurrentActor currentActor;
     private final JsonMapper json;
     private final Clock clock;
@@ -67,7 +67,7 @@ class CorrectRegistration {
             TeamOptions options,
             Initiatives initiatives,
             InitiativeAccess access,
-            Trail trail,
+            AuditLog auditLog,
             CurrentActor currentActor,
             JsonMapper json,
             Clock clock) {
@@ -79,7 +79,7 @@ class CorrectRegistration {
         this.options = options;
         this.initiatives = initiatives;
         this.access = access;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.currentActor = currentActor;
         this.json = json;
         this.clock = clock;
@@ -160,7 +160,7 @@ class CorrectRegistration {
         });
         Instant now = clock.instant();
         registrations.correct(id, after, currentActor.person(), now);
-        trail.record(TrailEntry.of(AuditStream.initiative(id), "initiative.registration-corrected")
+        auditLog.record(AuditEntry.of(AuditStream.initiative(id), "initiative.registration-corrected")
                 .with("form", Registrations.FORM)
                 .with("grounds", grounds)
                 .with("data", changes)

@@ -7,8 +7,8 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.initiative.Phase;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -18,11 +18,11 @@ import org.springframework.stereotype.Component;
 class ArrivalCorrections {
 
     private final ArrivalRegister arrivals;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    ArrivalCorrections(ArrivalRegister arrivals, Trail trail) {
+    ArrivalCorrections(ArrivalRegister arrivals, AuditLog auditLog) {
         this.arrivals = arrivals;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     /**
@@ -37,19 +37,19 @@ class ArrivalCorrections {
             PassedMilestone was = said.remove(now.phase());
             if (was == null || !now.day().equals(was.day()) || !now.decidedBy().equals(was.decidedBy())) {
                 arrivals.correct(id, now.phase(), now.day(), now.decidedBy());
-                trail.record(was == null ? now.entry(id) : corrected(id, was, now, form.grounds()));
+                auditLog.record(was == null ? now.entry(id) : corrected(id, was, now, form.grounds()));
                 changed = true;
             }
         }
         for (PassedMilestone open : said.values()) {
-            trail.record(entry(id, "initiative.earlier-milestone-open", open)
+            auditLog.record(entry(id, "initiative.earlier-milestone-open", open)
                     .with("decided", open.day().toString())
                     .with("decidedBy", open.decidedBy())
                     .with("grounds", form.grounds()));
             changed = true;
         }
         if (launched != null && form.launchedOn() != null && !form.launchedOn().equals(launched)) {
-            trail.record(TrailEntry.of(AuditStream.initiative(id), "initiative.earlier-launch-corrected")
+            auditLog.record(AuditEntry.of(AuditStream.initiative(id), "initiative.earlier-launch-corrected")
                     .with("was", launched.toString())
                     .with("launchedOn", form.launchedOn().toString())
                     .with("grounds", form.grounds()));
@@ -58,7 +58,7 @@ class ArrivalCorrections {
         return changed;
     }
 
-    private static TrailEntry corrected(UUID id, PassedMilestone was, PassedMilestone now, String grounds) {
+    private static AuditEntry corrected(UUID id, PassedMilestone was, PassedMilestone now, String grounds) {
         return entry(id, "initiative.earlier-milestone-corrected", now)
                 .with("was", was.day().toString())
                 .with("wasDecidedBy", was.decidedBy())
@@ -67,8 +67,8 @@ class ArrivalCorrections {
                 .with("grounds", grounds);
     }
 
-    private static TrailEntry entry(UUID id, String event, PassedMilestone it) {
-        return TrailEntry.of(AuditStream.initiative(id), event)
+    private static AuditEntry entry(UUID id, String event, PassedMilestone it) {
+        return AuditEntry.of(AuditStream.initiative(id), event)
                 .with("milestone", it.phase().milestone());
     }
 }

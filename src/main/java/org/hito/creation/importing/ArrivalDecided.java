@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.Successions;
 import org.hito.council.round.RoundClosed;
@@ -28,15 +28,15 @@ class ArrivalDecided {
     private final Successions successions;
     private final Initiatives initiatives;
     private final Notices notices;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
     ArrivalDecided(
-            ArrivalRegister arrivals, Successions successions, Initiatives initiatives, Notices notices, Trail trail) {
+            ArrivalRegister arrivals, Successions successions, Initiatives initiatives, Notices notices, AuditLog auditLog) {
         this.arrivals = arrivals;
         this.successions = successions;
         this.initiatives = initiatives;
         this.notices = notices;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     @EventListener
@@ -63,7 +63,7 @@ class ArrivalDecided {
         arrivals.settled(arrival.initiative(), now);
         UUID id = arrival.initiative();
         String event = "initiative.arrival-" + now.name().toLowerCase(Locale.ROOT);
-        trail.record(TrailEntry.of(AuditStream.initiative(id), event));
+        auditLog.record(AuditEntry.of(AuditStream.initiative(id), event));
         notices.put(
                 List.of(Notices.key(TeamRole.DIRECTOR.modelName(), id)),
                 event,

@@ -6,8 +6,8 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.council.item.ComposedLines;
@@ -47,7 +47,7 @@ public class AskToConfirm implements ButtonCommand<ArrivalSubject, Arrival>, Com
     private final InitiativeAccess access;
     private final AroundInitiative around;
     private final PutToVote council;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final Moments moments;
     private final MessageSource texts;
     private final PastImports imports;
@@ -59,7 +59,7 @@ public class AskToConfirm implements ButtonCommand<ArrivalSubject, Arrival>, Com
             InitiativeAccess access,
             AroundInitiative around,
             PutToVote council,
-            Trail trail,
+            AuditLog auditLog,
             Moments moments,
             MessageSource texts,
             PastImports imports,
@@ -69,7 +69,7 @@ public class AskToConfirm implements ButtonCommand<ArrivalSubject, Arrival>, Com
         this.access = access;
         this.around = around;
         this.council = council;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.moments = moments;
         this.texts = texts;
         this.imports = imports;
@@ -181,9 +181,9 @@ public class AskToConfirm implements ButtonCommand<ArrivalSubject, Arrival>, Com
                 arrival.item()));
         arrivals.asked(id, item);
         included.forEach(it -> imports.update(it, Arrival.Confirmation.ASKED, item));
-        TrailEntry asked = TrailEntry.of(AuditStream.initiative(id), "initiative.confirmation-asked")
+        AuditEntry asked = AuditEntry.of(AuditStream.initiative(id), "initiative.confirmation-asked")
                 .with("item", item.toString());
-        trail.record(InitiativeBodies.told(asked, initiative));
+        auditLog.record(InitiativeBodies.told(asked, initiative));
     }
 
     private String text(Arrival arrival, List<PastImport> included) {

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.creation.phase.LifecycleTurn;
 import org.hito.creation.phase.PhaseModels;
 import org.hito.initiative.Initiative;
@@ -32,7 +32,7 @@ class BringIn {
     private final WhatItHas has;
     private final Processes processes;
     private final LifecycleTurn turn;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final PassedDays days;
     private final Clock clock;
 
@@ -42,7 +42,7 @@ class BringIn {
             WhatItHas has,
             Processes processes,
             LifecycleTurn turn,
-            Trail trail,
+            AuditLog auditLog,
             PassedDays days,
             Clock clock) {
         this.initiatives = initiatives;
@@ -50,7 +50,7 @@ class BringIn {
         this.has = has;
         this.processes = processes;
         this.turn = turn;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.days = days;
         this.clock = clock;
     }
@@ -68,7 +68,7 @@ class BringIn {
                         director)
                 .id();
         arrivals.add(id, phase, director, clock.instant());
-        trail.record(TrailEntry.of(AuditStream.initiative(id), "initiative.brought-in")
+        auditLog.record(AuditEntry.of(AuditStream.initiative(id), "initiative.brought-in")
                 .with("standing", form.phase().name())
                 .with(
                         "launchedOn",
@@ -76,7 +76,7 @@ class BringIn {
                 .with("data", data));
         passed.forEach(it -> {
             arrivals.tell(id, it);
-            trail.record(it.entry(id));
+            auditLog.record(it.entry(id));
         });
         has.tell(id, form, data);
         processes.startAt(

@@ -8,8 +8,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.command.CommandRoute;
 import org.hito.creation.phase.PhaseModels;
 import org.hito.form.FieldError;
@@ -88,7 +88,7 @@ public class ContinuePhase implements FormCommand<ArrivalSubject, Arrival> {
     private final CommunityCalendar calendar;
     private final CurrentActor actor;
     private final Clock clock;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final MessageSource texts;
 
     ContinuePhase(
@@ -99,7 +99,7 @@ public class ContinuePhase implements FormCommand<ArrivalSubject, Arrival> {
             CommunityCalendar calendar,
             CurrentActor actor,
             Clock clock,
-            Trail trail,
+            AuditLog auditLog,
             MessageSource texts) {
         this.access = access;
         this.initiatives = initiatives;
@@ -108,7 +108,7 @@ public class ContinuePhase implements FormCommand<ArrivalSubject, Arrival> {
         this.calendar = calendar;
         this.actor = actor;
         this.clock = clock;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.texts = texts;
     }
 
@@ -163,7 +163,7 @@ public class ContinuePhase implements FormCommand<ArrivalSubject, Arrival> {
         ObjectNode shown = input.data().deepCopy();
         shown.remove(LAST_STEP);
         entries.bring(id, process, input.form().form(), shown, actor.person(), clock.instant());
-        trail.record(TrailEntry.of(AuditStream.initiative(id), EVENT)
+        auditLog.record(AuditEntry.of(AuditStream.initiative(id), EVENT)
                 .with("study", study.study())
                 .with("day", study.finishedOn().toString())
                 .evidence(input.evidence()));

@@ -7,8 +7,8 @@ import java.util.UUID;
 import org.hito.annulment.batch.ImportAnnulment;
 import org.hito.annulment.batch.ImportBatches;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.Successions;
 import org.hito.council.round.RoundClosed;
@@ -42,7 +42,7 @@ class ImportDecided {
     private final Team team;
     private final Notices notices;
     private final CurrentActor actor;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
     ImportDecided(
             PastImports imports,
@@ -53,7 +53,7 @@ class ImportDecided {
             Team team,
             Notices notices,
             CurrentActor actor,
-            Trail trail) {
+            AuditLog auditLog) {
         this.imports = imports;
         this.batches = batches;
         this.annulment = annulment;
@@ -62,7 +62,7 @@ class ImportDecided {
         this.team = team;
         this.notices = notices;
         this.actor = actor;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     @EventListener
@@ -112,7 +112,7 @@ class ImportDecided {
 
     private void announce(PastImport past, String event) {
         UUID id = past.initiative();
-        trail.record(TrailEntry.of(AuditStream.initiative(id), event)
+        auditLog.record(AuditEntry.of(AuditStream.initiative(id), event)
                 .with("batch", past.batch().toString()));
         notices.put(
                 List.of(Notices.key(TeamRole.DIRECTOR.modelName(), id)),

@@ -6,8 +6,8 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.council.item.ComposedLines;
 import org.hito.council.item.ComposedTitles;
 import org.hito.council.item.ItemKind;
@@ -33,13 +33,13 @@ class ImportQuestions implements ComposedTitles {
 
     private final PastImports imports;
     private final PutToVote council;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final MessageSource texts;
 
-    ImportQuestions(PastImports imports, PutToVote council, Trail trail, MessageSource texts) {
+    ImportQuestions(PastImports imports, PutToVote council, AuditLog auditLog, MessageSource texts) {
         this.imports = imports;
         this.council = council;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.texts = texts;
     }
 
@@ -85,8 +85,8 @@ class ImportQuestions implements ComposedTitles {
                 List.of(),
                 List.of(),
                 initiative.directing()));
-        trail.record(
-                TrailEntry.of(AuditStream.initiative(initiative.id()), event).with("item", item.toString()));
+        auditLog.record(
+                AuditEntry.of(AuditStream.initiative(initiative.id()), event).with("item", item.toString()));
         return item;
     }
 

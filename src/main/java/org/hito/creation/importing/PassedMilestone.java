@@ -4,7 +4,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditEntry;
 import org.hito.initiative.Phase;
 import org.jspecify.annotations.Nullable;
 
@@ -19,8 +19,8 @@ public record PassedMilestone(
         Phase phase, LocalDate day, String decidedBy, @Nullable String minutes, List<String> files) {
 
     /** Returns its audit entry for the imported initiative. */
-    TrailEntry entry(UUID initiative) {
-        return TrailEntry.of(AuditStream.initiative(initiative), "initiative.milestone-brought-in")
+    AuditEntry entry(UUID initiative) {
+        return AuditEntry.of(AuditStream.initiative(initiative), "initiative.milestone-brought-in")
                 .with("milestone", phase.milestone())
                 .with("phase", phase.name())
                 .with("decided", day.toString())

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.council.round.RoundsOfInitiative;
 import org.hito.creation.phase.LifecycleTurn;
 import org.hito.creation.phase.NotifyDelay;
@@ -38,7 +38,7 @@ class PlaceAnew {
     private final Processes processes;
     private final LifecycleTurn turn;
     private final NotifyDelay delays;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final PastImports imports;
 
     PlaceAnew(
@@ -49,7 +49,7 @@ class PlaceAnew {
             Processes processes,
             LifecycleTurn turn,
             NotifyDelay delays,
-            Trail trail,
+            AuditLog auditLog,
             PastImports imports) {
         this.rounds = rounds;
         this.arrivals = arrivals;
@@ -58,7 +58,7 @@ class PlaceAnew {
         this.processes = processes;
         this.turn = turn;
         this.delays = delays;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.imports = imports;
     }
 
@@ -93,7 +93,7 @@ class PlaceAnew {
         Standing now = form.phase();
         Phase phase = now.phase();
         arrivals.stood(id, phase);
-        trail.record(TrailEntry.of(AuditStream.initiative(id), "initiative.standing-corrected")
+        auditLog.record(AuditEntry.of(AuditStream.initiative(id), "initiative.standing-corrected")
                 .with("standingBefore", Standing.of(before.phase()).name())
                 .with("standing", now.name())
                 .with(

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.command.CommandRoute;
 import org.hito.form.FormOption;
 import org.hito.initiative.InitiativeAccess;
@@ -35,15 +35,15 @@ public class RecordMinutes implements FormCommand<ArrivalSubject, PassedMileston
 
     private final ArrivalRegister arrivals;
     private final InitiativeAccess access;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final MessageSource texts;
     private final JsonMapper json;
 
     RecordMinutes(
-            ArrivalRegister arrivals, InitiativeAccess access, Trail trail, MessageSource texts, JsonMapper json) {
+            ArrivalRegister arrivals, InitiativeAccess access, AuditLog auditLog, MessageSource texts, JsonMapper json) {
         this.arrivals = arrivals;
         this.access = access;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.texts = texts;
         this.json = json;
     }
@@ -103,7 +103,7 @@ public class RecordMinutes implements FormCommand<ArrivalSubject, PassedMileston
                 form.minutes().strip(),
                 List.copyOf(files));
         arrivals.tell(id, after);
-        trail.record(TrailEntry.of(AuditStream.initiative(id), "initiative.earlier-minutes")
+        auditLog.record(AuditEntry.of(AuditStream.initiative(id), "initiative.earlier-minutes")
                 .with("milestone", after.phase().milestone())
                 .with("decidedBy", after.decidedBy())
                 .with("minutes", after.minutes())

@@ -4,8 +4,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.creation.phase.Remarks;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
@@ -20,12 +20,12 @@ public class AnswerRemarks {
 
     private final Initiatives initiatives;
     private final Remarks remarks;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    AnswerRemarks(Initiatives initiatives, Remarks remarks, Trail trail) {
+    AnswerRemarks(Initiatives initiatives, Remarks remarks, AuditLog auditLog) {
         this.initiatives = initiatives;
         this.remarks = remarks;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     /** @param reopen forms of the steps */
@@ -34,7 +34,7 @@ public class AnswerRemarks {
         Initiative initiative = initiatives.get(id);
         int round = initiative.milestone(phase).round() + 1;
         remarks.reopen(id, phase, round, List.copyOf(new LinkedHashSet<>(reopen)));
-        trail.record(TrailEntry.of(AuditStream.initiative(id), "initiative.remarks-answered")
+        auditLog.record(AuditEntry.of(AuditStream.initiative(id), "initiative.remarks-answered")
                 .with("milestone", phase.milestone())
                 .with("round", round)
                 .with("steps", reopen));

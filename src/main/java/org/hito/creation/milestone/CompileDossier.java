@@ -5,8 +5,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.Paper;
 import org.hito.council.item.Question;
@@ -43,7 +43,7 @@ public class CompileDossier {
     private final ActorRegister register;
     private final OpenItem openItem;
     private final NotifyDelay delay;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final Clock clock;
 
     CompileDossier(
@@ -54,7 +54,7 @@ public class CompileDossier {
             ActorRegister register,
             OpenItem openItem,
             NotifyDelay delay,
-            Trail trail,
+            AuditLog auditLog,
             Clock clock) {
         this.initiatives = initiatives;
         this.content = content;
@@ -63,7 +63,7 @@ public class CompileDossier {
         this.register = register;
         this.openItem = openItem;
         this.delay = delay;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.clock = clock;
     }
 
@@ -106,7 +106,7 @@ public class CompileDossier {
         delay.submitted(id, phase);
         Instant now = clock.instant();
         frozen.freeze(new FrozenDossier(UUID.randomUUID(), id, phase, round, item, canonical, sha256, now));
-        trail.record(TrailEntry.of(AuditStream.initiative(id), "initiative.milestone-submitted")
+        auditLog.record(AuditEntry.of(AuditStream.initiative(id), "initiative.milestone-submitted")
                 .with("milestone", phase.milestone())
                 .with("phase", phase.name())
                 .with("round", round)

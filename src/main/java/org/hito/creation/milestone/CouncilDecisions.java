@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.council.round.Remark;
 import org.hito.council.round.RoundAdjourned;
 import org.hito.council.round.RoundClosed;
@@ -45,7 +45,7 @@ public class CouncilDecisions {
     private final PhaseEnds ends;
     private final Reopenings reopenings;
     private final LifecycleTurn turn;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
     CouncilDecisions(
             Initiatives initiatives,
@@ -55,7 +55,7 @@ public class CouncilDecisions {
             PhaseEnds ends,
             Reopenings reopenings,
             LifecycleTurn turn,
-            Trail trail) {
+            AuditLog auditLog) {
         this.initiatives = initiatives;
         this.frozen = frozen;
         this.rounds = rounds;
@@ -63,7 +63,7 @@ public class CouncilDecisions {
         this.ends = ends;
         this.reopenings = reopenings;
         this.turn = turn;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     @EventListener
@@ -85,7 +85,7 @@ public class CouncilDecisions {
         if (outcome == MilestoneStatus.RETURNED) {
             remarks.keep(initiative, phase, round, numbered(event.remarks()));
         }
-        trail.record(TrailEntry.of(AuditStream.initiative(initiative), "initiative.milestone-decided")
+        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "initiative.milestone-decided")
                 .with("milestone", phase.milestone())
                 .with("round", round)
                 .with("outcome", outcome.name())

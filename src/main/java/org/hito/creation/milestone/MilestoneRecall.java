@@ -1,8 +1,8 @@
 package org.hito.creation.milestone;
 
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemKind;
 import org.hito.council.round.Recallable;
@@ -17,12 +17,12 @@ class MilestoneRecall implements Recallable {
 
     private final FrozenDossiers frozen;
     private final Initiatives initiatives;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    MilestoneRecall(FrozenDossiers frozen, Initiatives initiatives, Trail trail) {
+    MilestoneRecall(FrozenDossiers frozen, Initiatives initiatives, AuditLog auditLog) {
         this.frozen = frozen;
         this.initiatives = initiatives;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     @Override
@@ -39,7 +39,7 @@ class MilestoneRecall implements Recallable {
             it.recall(dossier.phase());
             return it;
         });
-        trail.record(TrailEntry.of(AuditStream.initiative(dossier.initiative()), MilestoneRecords.RECALLED)
+        auditLog.record(AuditEntry.of(AuditStream.initiative(dossier.initiative()), MilestoneRecords.RECALLED)
                 .with("milestone", dossier.phase().milestone())
                 .with("round", dossier.round())
                 .with("item", item.id().toString())

@@ -18,7 +18,7 @@ import org.hito.audit.record.PageContent;
 import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
-import org.hito.audit.record.TrailedRows;
+import org.hito.audit.record.AuditedRows;
 import org.hito.council.rule.Outcome;
 import org.hito.creation.phase.Remarks;
 import org.hito.initiative.InitiativeLiveTables;
@@ -61,9 +61,9 @@ class MilestoneRecords implements RecordDeclaration {
             "council.round-lapsed",
             false);
 
-    private final TrailedRows rows;
+    private final AuditedRows rows;
 
-    MilestoneRecords(TrailedRows rows) {
+    MilestoneRecords(AuditedRows rows) {
         this.rows = rows;
     }
 

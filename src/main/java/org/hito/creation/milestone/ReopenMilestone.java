@@ -4,8 +4,8 @@ import java.time.Clock;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.council.condition.ConditionLapsed;
 import org.hito.council.condition.ConditionList;
 import org.hito.council.item.ItemKind;
@@ -34,7 +34,7 @@ public class ReopenMilestone {
     private final CompileDossier compileDossier;
     private final ConditionList conditions;
     private final Processes processes;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final Clock clock;
 
     ReopenMilestone(
@@ -43,14 +43,14 @@ public class ReopenMilestone {
             CompileDossier compileDossier,
             ConditionList conditions,
             Processes processes,
-            Trail trail,
+            AuditLog auditLog,
             Clock clock) {
         this.initiatives = initiatives;
         this.reopenings = reopenings;
         this.compileDossier = compileDossier;
         this.conditions = conditions;
         this.processes = processes;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.clock = clock;
     }
 
@@ -63,7 +63,7 @@ public class ReopenMilestone {
             reopenings.add(
                     new Reopening(event.condition(), initiative, phase, event.text(), event.due(), null),
                     clock.instant());
-            trail.record(TrailEntry.of(AuditStream.initiative(initiative), "initiative.milestone-reopened")
+            auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "initiative.milestone-reopened")
                     .with("milestone", phase.milestone())
                     .with("condition", event.condition().toString())
                     .with("text", event.text()));

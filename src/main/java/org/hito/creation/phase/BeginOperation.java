@@ -3,8 +3,8 @@ package org.hito.creation.phase;
 import java.time.Instant;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeOperating;
 import org.hito.initiative.Initiatives;
@@ -21,13 +21,13 @@ import org.springframework.transaction.annotation.Transactional;
 public class BeginOperation {
 
     private final Initiatives initiatives;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final ApplicationEventPublisher events;
     private final CommunityCalendar calendar;
 
-    BeginOperation(Initiatives initiatives, Trail trail, ApplicationEventPublisher events, CommunityCalendar calendar) {
+    BeginOperation(Initiatives initiatives, AuditLog auditLog, ApplicationEventPublisher events, CommunityCalendar calendar) {
         this.initiatives = initiatives;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.events = events;
         this.calendar = calendar;
     }
@@ -40,7 +40,7 @@ public class BeginOperation {
         });
         Milestone last = operating.milestone(Phase.IMPLEMENTATION);
         Instant decided = last.broughtIn() ? last.decided() : null;
-        trail.record(TrailEntry.of(AuditStream.initiative(initiative), "initiative.operating")
+        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "initiative.operating")
                 .with("name", operating.name())
                 .with("since", decided == null ? null : calendar.dayOf(decided).toString()));
         events.publishEvent(new InitiativeOperating(initiative));

@@ -2,8 +2,8 @@ package org.hito.creation.phase;
 
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Phase;
 import org.springframework.stereotype.Component;
@@ -15,18 +15,18 @@ import org.springframework.transaction.annotation.Transactional;
 public class EnterPhase {
 
     private final Initiatives initiatives;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    EnterPhase(Initiatives initiatives, Trail trail) {
+    EnterPhase(Initiatives initiatives, AuditLog auditLog) {
         this.initiatives = initiatives;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     /** The number that the next submission of its milestone will have. */
     @Transactional(propagation = Propagation.MANDATORY)
     public int execute(UUID initiative, Phase phase) {
         int round = initiatives.change(initiative, it -> it.enter(phase));
-        trail.record(TrailEntry.of(AuditStream.initiative(initiative), "initiative.phase-entered")
+        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "initiative.phase-entered")
                 .with("phase", phase.name())
                 .with("round", round));
         return round;

@@ -8,7 +8,7 @@ import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
-import org.hito.audit.record.TrailedRows;
+import org.hito.audit.record.AuditedRows;
 import org.springframework.stereotype.Component;
 
 /** Declares the audit entries that annul an initiative or mark it as a trial. */
@@ -22,9 +22,9 @@ class ExclusionRecords implements RecordDeclaration {
 
     private static final String PAGE = "/initiatives/{id}";
 
-    private final TrailedRows rows;
+    private final AuditedRows rows;
 
-    ExclusionRecords(TrailedRows rows) {
+    ExclusionRecords(AuditedRows rows) {
         this.rows = rows;
     }
 

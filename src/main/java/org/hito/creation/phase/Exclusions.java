@@ -6,8 +6,8 @@ import org.hito.annulment.Annulments;
 import org.hito.annulment.DependentRecords;
 import org.hito.annulment.DependentRecords.Dependent;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.initiative.Exclusion;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAnnulled;
@@ -28,7 +28,7 @@ public class Exclusions {
     private final Initiatives initiatives;
     private final ObjectProvider<InitiativeDependents> dependents;
     private final Annulments annulments;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
     Exclusions(
             WithdrawInitiative withdrawal,
@@ -36,13 +36,13 @@ public class Exclusions {
             Initiatives initiatives,
             ObjectProvider<InitiativeDependents> dependents,
             Annulments annulments,
-            Trail trail) {
+            AuditLog auditLog) {
         this.withdrawal = withdrawal;
         this.turn = turn;
         this.initiatives = initiatives;
         this.dependents = dependents;
         this.annulments = annulments;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     /** Keeps out other changes of the initiative until the transaction ends, and returns its current state. */
@@ -63,18 +63,18 @@ public class Exclusions {
 
     public void annul(UUID initiative, String grounds) {
         requireUnused(initiative);
-        TrailEntry entry = exclude(initiative, Exclusion.ANNULLED, ExclusionRecords.ANNULLED, grounds);
+        AuditEntry entry = exclude(initiative, Exclusion.ANNULLED, ExclusionRecords.ANNULLED, grounds);
         annulments.add(TYPE, initiative, grounds, null, entry.with(ExclusionRecords.INITIATIVE, initiative.toString()));
         turn.announce(new InitiativeAnnulled(initiative, grounds));
     }
 
     void markAsTrial(UUID initiative, String grounds) {
-        trail.record(exclude(initiative, Exclusion.TRIAL, ExclusionRecords.TRIAL, grounds)
+        auditLog.record(exclude(initiative, Exclusion.TRIAL, ExclusionRecords.TRIAL, grounds)
                 .with("grounds", grounds));
     }
 
     /** Returns the audit entry, which the caller completes and records. */
-    private TrailEntry exclude(UUID initiative, Exclusion reason, String event, String grounds) {
+    private AuditEntry exclude(UUID initiative, Exclusion reason, String event, String grounds) {
         if (initiatives.status(initiative).open()) {
             withdrawal.close(initiative, grounds);
         }
@@ -82,6 +82,6 @@ public class Exclusions {
             it.exclude(reason);
             return it;
         });
-        return TrailEntry.of(AuditStream.initiative(initiative), event).with(ExclusionRecords.REASON, reason.name());
+        return AuditEntry.of(AuditStream.initiative(initiative), event).with(ExclusionRecords.REASON, reason.name());
     }
 }

@@ -5,8 +5,8 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
@@ -29,14 +29,14 @@ public class HoldInitiative implements InputCommand<Initiative, SentAct, None> {
 
     private final LifecycleTurn turn;
     private final Holds holds;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final Clock clock;
     private final InitiativeAccess access;
 
-    HoldInitiative(LifecycleTurn turn, Holds holds, Trail trail, Clock clock, InitiativeAccess access) {
+    HoldInitiative(LifecycleTurn turn, Holds holds, AuditLog auditLog, Clock clock, InitiativeAccess access) {
         this.turn = turn;
         this.holds = holds;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.clock = clock;
         this.access = access;
     }
@@ -63,7 +63,7 @@ public class HoldInitiative implements InputCommand<Initiative, SentAct, None> {
         });
         Instant now = clock.instant();
         holds.begin(initiative, now);
-        trail.record(TrailEntry.of(AuditStream.initiative(initiative), "initiative.held")
+        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "initiative.held")
                 .with("grounds", grounds)
                 .with("until", until == null ? null : until.toString())
                 .with("heldAt", now.toString()));

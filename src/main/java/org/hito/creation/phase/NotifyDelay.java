@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Phase;
@@ -28,13 +28,13 @@ public class NotifyDelay {
     private final Initiatives initiatives;
     private final Notices notices;
     private final JdbcClient jdbc;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    NotifyDelay(Initiatives initiatives, Notices notices, JdbcClient jdbc, Trail trail) {
+    NotifyDelay(Initiatives initiatives, Notices notices, JdbcClient jdbc, AuditLog auditLog) {
         this.initiatives = initiatives;
         this.notices = notices;
         this.jdbc = jdbc;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     @Transactional(propagation = Propagation.MANDATORY)
@@ -53,7 +53,7 @@ public class NotifyDelay {
                 EVENT,
                 Map.of("name", initiative.name(), "milestone", phase.milestone(), "planned", planned.toString()),
                 id);
-        trail.record(TrailEntry.of(AuditStream.initiative(id), EVENT)
+        auditLog.record(AuditEntry.of(AuditStream.initiative(id), EVENT)
                 .with("milestone", phase.milestone())
                 .with("planned", planned.toString()));
     }

@@ -3,8 +3,8 @@ package org.hito.creation.phase;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.initiative.InitiativeClosed;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Phase;
@@ -18,24 +18,24 @@ public class PhaseEnds {
 
     private final Initiatives initiatives;
     private final Notices notices;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final ApplicationEventPublisher events;
 
-    PhaseEnds(Initiatives initiatives, Notices notices, Trail trail, ApplicationEventPublisher events) {
+    PhaseEnds(Initiatives initiatives, Notices notices, AuditLog auditLog, ApplicationEventPublisher events) {
         this.initiatives = initiatives;
         this.notices = notices;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.events = events;
     }
 
     public void left(UUID initiative, Phase phase) {
         notices.withdraw(NotifyDelay.EVENT, initiative, Map.of("milestone", phase.milestone()));
-        trail.record(TrailEntry.of(AuditStream.initiative(initiative), "initiative.phase-left")
+        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "initiative.phase-left")
                 .with("phase", phase.name()));
     }
 
     public void closed(UUID initiative) {
-        trail.record(TrailEntry.of(AuditStream.initiative(initiative), "initiative.closed")
+        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "initiative.closed")
                 .with("closedAt", String.valueOf(initiatives.get(initiative).closedAt())));
         events.publishEvent(new InitiativeClosed(initiative));
     }

@@ -14,11 +14,11 @@ import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Reading;
 import org.hito.audit.Comparison.Rows;
-import org.hito.audit.ErasedWords;
+import org.hito.audit.ErasureTerms;
 import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
-import org.hito.audit.record.TrailedRows;
+import org.hito.audit.record.AuditedRows;
 import org.hito.initiative.Phase;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -40,9 +40,9 @@ class PhaseRecords implements RecordDeclaration {
     private static final Map<String, String> BEYOND =
             Map.of("initiative.operating", "OPERATING", CLOSED, "CLOSED", IN_ORDER, "CLOSED", WITHDRAWN, "CLOSED");
 
-    private final TrailedRows rows;
+    private final AuditedRows rows;
 
-    PhaseRecords(TrailedRows rows) {
+    PhaseRecords(AuditedRows rows) {
         this.rows = rows;
     }
 
@@ -213,7 +213,7 @@ class PhaseRecords implements RecordDeclaration {
                                         FROM initiative
                                         """),
                                 (event, value) ->
-                                        value == null && event.equals(CORRECTED) || ErasedWords.areMarkedIn(value)
+                                        value == null && event.equals(CORRECTED) || ErasureTerms.areMarkedIn(value)
                                                 ? UNTOLD
                                                 : value)
                         .since(DESCRIBED.toArray(String[]::new)),
@@ -274,7 +274,7 @@ class PhaseRecords implements RecordDeclaration {
 
         @Override
         public @Nullable Object of(String event, @Nullable Object told) {
-            return told == null || ErasedWords.areMarkedIn(told.toString()) ? UNTOLD : told;
+            return told == null || ErasureTerms.areMarkedIn(told.toString()) ? UNTOLD : told;
         }
 
         @Override

@@ -3,8 +3,8 @@ package org.hito.creation.phase;
 import java.time.LocalDate;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.initiative.Initiatives;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -15,11 +15,11 @@ import org.springframework.transaction.annotation.Transactional;
 public class RecordLaunch {
 
     private final Initiatives initiatives;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    RecordLaunch(Initiatives initiatives, Trail trail) {
+    RecordLaunch(Initiatives initiatives, AuditLog auditLog) {
         this.initiatives = initiatives;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     @Transactional(propagation = Propagation.MANDATORY)
@@ -28,7 +28,7 @@ public class RecordLaunch {
             it.launched(day);
             return it;
         });
-        trail.record(TrailEntry.of(AuditStream.initiative(initiative), "initiative.launched")
+        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "initiative.launched")
                 .with("date", day.toString())
                 .with("place", place));
     }

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.ChangeLog;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.command.CommandRoute;
 import org.hito.command.EditField;
 import org.hito.command.InlineEdit;
@@ -58,7 +58,7 @@ public class ReplanMilestone implements InputCommand<Initiative, SentPlan, None>
     private final Notices notices;
     private final WorkingDays calendar;
     private final CurrentActor currentActor;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final Clock clock;
     private final InputChecks checks;
 
@@ -71,7 +71,7 @@ public class ReplanMilestone implements InputCommand<Initiative, SentPlan, None>
             Notices notices,
             WorkingDays calendar,
             CurrentActor currentActor,
-            Trail trail,
+            AuditLog auditLog,
             Clock clock,
             InputChecks checks) {
         this.access = access;
@@ -82,7 +82,7 @@ public class ReplanMilestone implements InputCommand<Initiative, SentPlan, None>
         this.notices = notices;
         this.calendar = calendar;
         this.currentActor = currentActor;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.clock = clock;
         this.checks = checks;
     }
@@ -129,7 +129,7 @@ public class ReplanMilestone implements InputCommand<Initiative, SentPlan, None>
         UUID id = initiative.id();
         for (Move move : initiatives.change(id, it -> move(it, wanted))) {
             follow(id, move);
-            trail.record(TrailEntry.of(AuditStream.initiative(id), "initiative.replanned")
+            auditLog.record(AuditEntry.of(AuditStream.initiative(id), "initiative.replanned")
                     .with("milestone", move.phase().milestone())
                     .changed("planned", move.from().toString(), move.to().toString())
                     .with("date", move.to().toString())
@@ -157,7 +157,7 @@ public class ReplanMilestone implements InputCommand<Initiative, SentPlan, None>
         });
         for (Move move : moves) {
             follow(id, move);
-            trail.record(TrailEntry.of(AuditStream.initiative(id), "initiative.given-time-back")
+            auditLog.record(AuditEntry.of(AuditStream.initiative(id), "initiative.given-time-back")
                     .with("milestone", move.phase().milestone())
                     .changed("planned", move.from().toString(), move.to().toString())
                     .with("date", move.to().toString()));

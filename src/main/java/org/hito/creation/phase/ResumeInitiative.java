@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
@@ -40,7 +40,7 @@ public class ResumeInitiative implements InputCommand<Initiative, SentAct, None>
     private final Holds holds;
     private final ReplanMilestone replan;
     private final SuspendWork work;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final Clock clock;
     private final InitiativeAccess access;
 
@@ -50,7 +50,7 @@ public class ResumeInitiative implements InputCommand<Initiative, SentAct, None>
             Holds holds,
             ReplanMilestone replan,
             SuspendWork work,
-            Trail trail,
+            AuditLog auditLog,
             Clock clock,
             InitiativeAccess access) {
         this.turn = turn;
@@ -58,7 +58,7 @@ public class ResumeInitiative implements InputCommand<Initiative, SentAct, None>
         this.holds = holds;
         this.replan = replan;
         this.work = work;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.clock = clock;
         this.access = access;
     }
@@ -113,7 +113,7 @@ public class ResumeInitiative implements InputCommand<Initiative, SentAct, None>
         Instant now = clock.instant();
         Instant since = holds.end(initiative, now).orElse(now);
         Duration heldFor = Duration.between(since, now);
-        trail.record(TrailEntry.of(AuditStream.initiative(initiative), "initiative.resumed")
+        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "initiative.resumed")
                 .with("grounds", grounds)
                 .with("heldForDays", heldFor.toDays())
                 .with("resumedAt", now.toString()));

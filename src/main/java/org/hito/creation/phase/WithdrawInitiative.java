@@ -4,8 +4,8 @@ import java.time.Clock;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
@@ -33,16 +33,16 @@ public class WithdrawInitiative implements InputCommand<Initiative, SentAct, Non
     private final LifecycleTurn turn;
     private final Holds holds;
     private final PhaseEnds ends;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final Clock clock;
     private final InitiativeAccess access;
 
     WithdrawInitiative(
-            LifecycleTurn turn, Holds holds, PhaseEnds ends, Trail trail, Clock clock, InitiativeAccess access) {
+            LifecycleTurn turn, Holds holds, PhaseEnds ends, AuditLog auditLog, Clock clock, InitiativeAccess access) {
         this.turn = turn;
         this.holds = holds;
         this.ends = ends;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.clock = clock;
         this.access = access;
     }
@@ -74,7 +74,7 @@ public class WithdrawInitiative implements InputCommand<Initiative, SentAct, Non
             return phase;
         });
         holds.end(initiative, clock.instant());
-        trail.record(TrailEntry.of(AuditStream.initiative(initiative), "initiative.withdrawn")
+        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "initiative.withdrawn")
                 .with("grounds", grounds));
         running.ifPresent(it -> ends.left(initiative, it));
         ends.closed(initiative);

@@ -3,8 +3,8 @@ package org.hito.creation.registration;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.creation.phase.PhaseModels;
 import org.hito.creation.phase.Registrations;
 import org.hito.initiative.Initiative;
@@ -24,13 +24,13 @@ public class RegisterInitiative {
     private final Initiatives initiatives;
     private final Registrations registrations;
     private final Processes processes;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    RegisterInitiative(Initiatives initiatives, Registrations registrations, Processes processes, Trail trail) {
+    RegisterInitiative(Initiatives initiatives, Registrations registrations, Processes processes, AuditLog auditLog) {
         this.initiatives = initiatives;
         this.registrations = registrations;
         this.processes = processes;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     /**
@@ -41,7 +41,7 @@ public class RegisterInitiative {
     public Initiative execute(Registration registration, UUID director, DeployedForm form, ObjectNode data) {
         Initiative initiative = initiatives.register(registration, director);
         registrations.keep(initiative.id(), form, data);
-        trail.record(TrailEntry.of(AuditStream.initiative(initiative.id()), "initiative.described")
+        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative.id()), "initiative.described")
                 .with("data", data)
                 .reference(form.reference()));
         String key = initiative.id().toString();

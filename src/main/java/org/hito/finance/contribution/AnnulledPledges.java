@@ -6,8 +6,8 @@ import org.hito.annulment.Annulments;
 import org.hito.audit.Amendable;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Comparison;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.initiative.TeamAccess;
 import org.hito.organisation.correction.AnnulledUses;
 import org.hito.platform.Rows;
@@ -29,13 +29,13 @@ class AnnulledPledges implements AnnulledUses {
     private final JdbcClient jdbc;
     private final TeamAccess team;
     private final Annulments annulments;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    AnnulledPledges(JdbcClient jdbc, TeamAccess team, Annulments annulments, Trail trail) {
+    AnnulledPledges(JdbcClient jdbc, TeamAccess team, Annulments annulments, AuditLog auditLog) {
         this.jdbc = jdbc;
         this.team = team;
         this.annulments = annulments;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     @Override
@@ -58,7 +58,7 @@ class AnnulledPledges implements AnnulledUses {
                     .query((row, n) -> row.getObject(1, UUID.class))
                     .list());
         }
-        trail.record(TrailEntry.of(AuditStream.initiative(pledge.initiative()), REMOVED)
+        auditLog.record(AuditEntry.of(AuditStream.initiative(pledge.initiative()), REMOVED)
                 .with(Amendable.RECORD, pledge.id().toString())
                 .with("name", pledge.contributor())
                 .with("grounds", grounds));

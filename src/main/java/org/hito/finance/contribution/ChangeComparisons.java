@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import org.hito.annulment.Annulments;
 import org.hito.audit.Comparison;
-import org.hito.audit.record.TrailedRows;
+import org.hito.audit.record.AuditedRows;
 import org.hito.finance.ledger.LedgerEntry;
 
 /** Compares the changes and annulments of pledges and movements with their audit entries. */
@@ -20,7 +20,7 @@ final class ChangeComparisons {
 
     private ChangeComparisons() {}
 
-    static List<Comparison> of(TrailedRows rows) {
+    static List<Comparison> of(AuditedRows rows) {
         return List.of(
                 changes(rows),
                 annulled(rows, Contribution.TYPE, ContributionTrail.ANNULLED, "id AS page FROM contribution"),
@@ -36,11 +36,11 @@ final class ChangeComparisons {
                         "contribution AS page FROM contribution_movement"));
     }
 
-    private static Comparison annulled(TrailedRows rows, String type, String event, String pageAndTable) {
+    private static Comparison annulled(AuditedRows rows, String type, String event, String pageAndTable) {
         return Annulments.comparison(rows, type, event, PAGE, ID, "SELECT id, " + pageAndTable);
     }
 
-    private static Comparison changes(TrailedRows rows) {
+    private static Comparison changes(AuditedRows rows) {
         return new Comparison(
                 ID,
                 KINDS.keySet(),

@@ -20,8 +20,8 @@ import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
-import org.hito.audit.record.Survivors;
-import org.hito.audit.record.TrailedRows;
+import org.hito.audit.record.MergedOrganisationIds;
+import org.hito.audit.record.AuditedRows;
 import org.hito.finance.ledger.LedgerEntry;
 import org.hito.finance.ledger.Movement;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -59,11 +59,11 @@ class ContributionRecords implements RecordDeclaration {
     /** The comparisons behind the ledger and its totals. */
     private static final String[] LEDGER = {ID, RECEIPT, EXPENSE, "spending", Annulments.COMPARISON};
 
-    private final TrailedRows rows;
+    private final AuditedRows rows;
     private final JdbcClient jdbc;
     private final ContributionList contributions;
 
-    ContributionRecords(TrailedRows rows, JdbcClient jdbc, ContributionList contributions) {
+    ContributionRecords(AuditedRows rows, JdbcClient jdbc, ContributionList contributions) {
         this.rows = rows;
         this.jdbc = jdbc;
         this.contributions = contributions;
@@ -216,7 +216,7 @@ class ContributionRecords implements RecordDeclaration {
                                 List.of("organisation"),
                                 COPY,
                                 of("SELECT id AS contribution, initiative, organisation FROM contribution"),
-                                new Survivors(jdbc))
+                                new MergedOrganisationIds(jdbc))
                         .since("organisation"),
                 new Comparison(
                         ID,

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.finance.ledger.LedgerEntry;
 import org.hito.finance.ledger.Movement;
 import org.jspecify.annotations.Nullable;
@@ -25,35 +25,35 @@ class ContributionTrail {
     static final String WRITE_OFF_ANNULLED = "actor.contribution-write-off-annulled";
     static final String MOVEMENT_ANNULLED = "actor.contribution-movement-annulled";
 
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    ContributionTrail(Trail trail) {
-        this.trail = trail;
+    ContributionTrail(AuditLog auditLog) {
+        this.auditLog = auditLog;
     }
 
     /** @param received the receipts declared in the pledge's own form */
     void promised(Contribution it, List<Movement> received) {
-        trail.record(told("actor.contribution-recorded", it, received));
+        auditLog.record(told("actor.contribution-recorded", it, received));
     }
 
     void changed(Contribution before, Contribution after, List<Movement> received) {
-        trail.record(told("actor.contribution-changed", after, received)
+        auditLog.record(told("actor.contribution-changed", after, received)
                 .changed("promise", before.amount() + " " + due(before), after.amount() + " " + due(after)));
     }
 
     /** Logs that the form in which the pledge was entered no longer lists it. */
     void dropped(Contribution it, Instant at) {
-        trail.record(entry("actor.contribution-dropped", it).with(WITHDRAWN_AT, at.toString()));
+        auditLog.record(entry("actor.contribution-dropped", it).with(WITHDRAWN_AT, at.toString()));
     }
 
     void withdrawn(Contribution it, String grounds, Instant at) {
-        trail.record(entry("actor.contribution-withdrawn", it)
+        auditLog.record(entry("actor.contribution-withdrawn", it)
                 .with("grounds", grounds)
                 .with(WITHDRAWN_AT, at.toString()));
     }
 
-    TrailEntry moved(Contribution it, Movement movement) {
-        TrailEntry entry = entry(
+    AuditEntry moved(Contribution it, Movement movement) {
+        AuditEntry entry = entry(
                         movement.kind() == Movement.Kind.RECEIVED
                                 ? "actor.contribution-received"
                                 : "actor.contribution-spent",
@@ -81,13 +81,13 @@ class ContributionTrail {
 
     /** A person has corrected or rescheduled the pledge, or written off a part of it. */
     void edited(Contribution after, PledgeChange change, List<Movement> received) {
-        TrailEntry entry =
+        AuditEntry entry =
                 switch (change.kind()) {
                     case CORRECTED -> told(CORRECTED, after, received);
                     case RESCHEDULED -> told(RESCHEDULED, after, received);
                     case WRITTEN_OFF -> entry(WRITTEN_OFF, after);
                 };
-        trail.record(entry.with("change", change.id().toString())
+        auditLog.record(entry.with("change", change.id().toString())
                 .with("changedOn", change.day().toString())
                 .with("writtenOff", change.writtenOff())
                 .with("changedTerms", change.fields())
@@ -98,16 +98,16 @@ class ContributionTrail {
                 .with("recordedAt", change.at().toString()));
     }
 
-    TrailEntry annulled(Contribution it) {
+    AuditEntry annulled(Contribution it) {
         return entry(ANNULLED, it).with("status", ContributionStatus.WITHDRAWN.name());
     }
 
-    TrailEntry annulled(Contribution it, PledgeChange writeOff) {
+    AuditEntry annulled(Contribution it, PledgeChange writeOff) {
         return entry(WRITE_OFF_ANNULLED, it).with("writtenOff", writeOff.writtenOff());
     }
 
     /** @param it the contribution before the annulment */
-    TrailEntry annulled(Contribution it, LedgerEntry movement) {
+    AuditEntry annulled(Contribution it, LedgerEntry movement) {
         return entry(MOVEMENT_ANNULLED, it)
                 .with("received", movement.receipt() ? it.received().subtract(movement.amount()) : it.received())
                 .with(movement.receipt() ? "receipt" : "expense", movement.id().toString())
@@ -116,7 +116,7 @@ class ContributionTrail {
     }
 
     /** Builds the entry for a rejected receipt or expense. */
-    TrailEntry refused(Contribution it, Movement.Kind kind) {
+    AuditEntry refused(Contribution it, Movement.Kind kind) {
         return entry(
                 kind == Movement.Kind.RECEIVED
                         ? "actor.contribution-receipt-refused"
@@ -124,11 +124,11 @@ class ContributionTrail {
                 it);
     }
 
-    void record(TrailEntry entry) {
-        trail.record(entry);
+    void record(AuditEntry entry) {
+        auditLog.record(entry);
     }
 
-    private static TrailEntry told(String event, Contribution it, List<Movement> received) {
+    private static AuditEntry told(String event, Contribution it, List<Movement> received) {
         Measure measure = it.measure();
         return entry(event, it)
                 .with("pledgedOn", text(it.pledgedOn()))
@@ -156,8 +156,8 @@ class ContributionTrail {
         return String.valueOf(it.due());
     }
 
-    private static TrailEntry entry(String event, Contribution it) {
-        return TrailEntry.of(AuditStream.initiative(it.initiative()), event)
+    private static AuditEntry entry(String event, Contribution it) {
+        return AuditEntry.of(AuditStream.initiative(it.initiative()), event)
                 .with("contribution", it.id().toString())
                 .with("project", it.project() == null ? null : it.project().toString())
                 .with("name", it.contributor())

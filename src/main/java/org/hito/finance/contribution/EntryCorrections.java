@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.annulment.Annulments;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditEntry;
 import org.hito.finance.ledger.EntryTitles;
 import org.hito.finance.ledger.LedgerEntries;
 import org.hito.finance.ledger.LedgerEntry;
@@ -227,7 +227,7 @@ class EntryCorrections implements Correctable<LedgerEntry> {
 
     private void annul(
             LedgerEntry entry, @Nullable Contribution contribution, String grounds, @Nullable UUID replacedBy) {
-        TrailEntry logged =
+        AuditEntry logged =
                 contribution == null ? ProjectExpenses.annulled(entry) : trail.annulled(contribution, entry);
         annulments.add(type(), entry.id(), grounds, replacedBy, logged);
     }

@@ -4,8 +4,8 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.form.FormInvalid;
 import org.hito.platform.AfterRequest;
 import org.hito.platform.ProblemException;
@@ -27,11 +27,11 @@ public class MoneyRefusals {
     private static final int LONGEST = 500;
 
     private final TransactionTemplate transaction;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    MoneyRefusals(PlatformTransactionManager transactions, Trail trail) {
+    MoneyRefusals(PlatformTransactionManager transactions, AuditLog auditLog) {
         this.transaction = new TransactionTemplate(transactions);
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     /**
@@ -40,7 +40,7 @@ public class MoneyRefusals {
      * @param sent the submitted form, with the amount, payee and purpose
      * @param refused builds the audit entry, to which these values and the reason are added
      */
-    public <T> T telling(Supplier<T> movement, JsonNode sent, Supplier<TrailEntry> refused) {
+    public <T> T telling(Supplier<T> movement, JsonNode sent, Supplier<AuditEntry> refused) {
         JsonNode amount = sent.path("amount");
         try {
             return Objects.requireNonNull(transaction.execute(status -> movement.get()));
@@ -48,7 +48,7 @@ public class MoneyRefusals {
             Optional<String> why = why(refusal).filter(it -> amount.isNumber());
             // pages wrap this in their own transaction, whose rollback would discard the entry
             why.ifPresent(
-                    it -> AfterRequest.then(() -> transaction.executeWithoutResult(status -> trail.record(refused.get()
+                    it -> AfterRequest.then(() -> transaction.executeWithoutResult(status -> auditLog.record(refused.get()
                             .with("amount", amount.decimalValue())
                             .with("payee", words(sent.path("payee")))
                             .with("concept", words(sent.path("concept")))

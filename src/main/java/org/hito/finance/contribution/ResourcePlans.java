@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -21,12 +21,12 @@ import org.springframework.stereotype.Component;
 public class ResourcePlans {
 
     private final JdbcClient jdbc;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final Clock clock;
 
-    ResourcePlans(JdbcClient jdbc, Trail trail, Clock clock) {
+    ResourcePlans(JdbcClient jdbc, AuditLog auditLog, Clock clock) {
         this.jdbc = jdbc;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.clock = clock;
     }
 
@@ -63,7 +63,7 @@ public class ResourcePlans {
                 .params(initiative, plan.yearlyBudget(), plan.currency(), plan.years(), Timestamp.from(now))
                 .update();
         if (told > 0) {
-            trail.record(TrailEntry.of(AuditStream.initiative(initiative), "actor.resources-needed")
+            auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "actor.resources-needed")
                     .with("amount", plan.yearlyBudget())
                     .with("currency", plan.currency())
                     .with("years", plan.years())

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.platform.Doubts;
 import org.hito.platform.web.Amounts;
 import org.springframework.stereotype.Component;
@@ -22,7 +22,7 @@ public class ProjectExpenses {
     private final AmountDoubts amountDoubts;
     private final Doubts doubts;
     private final Amounts amounts;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
     ProjectExpenses(
             Spendings spendings,
@@ -30,13 +30,13 @@ public class ProjectExpenses {
             AmountDoubts amountDoubts,
             Doubts doubts,
             Amounts amounts,
-            Trail trail) {
+            AuditLog auditLog) {
         this.spendings = spendings;
         this.entries = entries;
         this.amountDoubts = amountDoubts;
         this.doubts = doubts;
         this.amounts = amounts;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     /** Raises the doubts about an expense that is about to be added. */
@@ -60,7 +60,7 @@ public class ProjectExpenses {
     @Transactional(propagation = Propagation.MANDATORY)
     public void add(UUID initiative, String projectName, Spending it, String reference) {
         spendings.add(it);
-        trail.record(entry("project.money-spent", initiative, it.project(), projectName)
+        auditLog.record(entry("project.money-spent", initiative, it.project(), projectName)
                 .with("expense", it.id().toString())
                 .with("amount", it.amount())
                 .with("payee", it.payee())
@@ -76,7 +76,7 @@ public class ProjectExpenses {
     }
 
     /** The audit entry of an annulled shared expense. */
-    public static TrailEntry annulled(LedgerEntry it) {
+    public static AuditEntry annulled(LedgerEntry it) {
         UUID project = Objects.requireNonNull(it.project());
         return entry("project.expense-annulled", it.initiative(), project, Objects.toString(it.projectName(), ""))
                 .with("expense", it.id().toString())
@@ -84,8 +84,8 @@ public class ProjectExpenses {
                 .with("concept", it.concept());
     }
 
-    private static TrailEntry entry(String event, UUID initiative, UUID project, String name) {
-        return TrailEntry.of(AuditStream.initiative(initiative), event)
+    private static AuditEntry entry(String event, UUID initiative, UUID project, String name) {
+        return AuditEntry.of(AuditStream.initiative(initiative), event)
                 .with("project", project.toString())
                 .with("name", name);
     }

@@ -4,7 +4,7 @@ import java.time.Clock;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
@@ -43,7 +43,7 @@ public class CloseYear implements InputCommand<Initiative, CloseYear.YearToClose
     private final InitiativeAccess access;
     private final InitiativeLocks locks;
     private final CommunityCalendar calendar;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final CurrentActor currentActor;
     private final Clock clock;
 
@@ -52,14 +52,14 @@ public class CloseYear implements InputCommand<Initiative, CloseYear.YearToClose
             InitiativeAccess access,
             InitiativeLocks locks,
             CommunityCalendar calendar,
-            Trail trail,
+            AuditLog auditLog,
             CurrentActor currentActor,
             Clock clock) {
         this.years = years;
         this.access = access;
         this.locks = locks;
         this.calendar = calendar;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.currentActor = currentActor;
         this.clock = clock;
     }
@@ -84,7 +84,7 @@ public class CloseYear implements InputCommand<Initiative, CloseYear.YearToClose
         ClosedYear closed =
                 new ClosedYear(UUID.randomUUID(), initiative.id(), year, currentActor.person(), clock.instant());
         years.add(closed);
-        trail.record(ClosedYearRecords.TYPE.entry(ClosedYearRecords.CLOSED, closed));
+        auditLog.record(ClosedYearRecords.TYPE.entry(ClosedYearRecords.CLOSED, closed));
         return closed;
     }
 

@@ -6,7 +6,7 @@ import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.RetentionClass;
-import org.hito.audit.record.TrailedRows;
+import org.hito.audit.record.AuditedRows;
 import org.springframework.stereotype.Component;
 
 /** Declares closed years, and the audit entries about changes to them. */
@@ -31,9 +31,9 @@ class ClosedYearRecords implements RecordDeclaration {
             .audited("recordedAt", "at", ClosedYear::at)
             .recordedBy("person");
 
-    private final TrailedRows rows;
+    private final AuditedRows rows;
 
-    ClosedYearRecords(TrailedRows rows) {
+    ClosedYearRecords(AuditedRows rows) {
         this.rows = rows;
     }
 

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.identity.People;
 import org.hito.initiative.Team;
 import org.hito.initiative.TeamRole;
@@ -29,14 +29,14 @@ public class MoneyChanges {
     private final ClosedYears years;
     private final Team team;
     private final People people;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final ApplicationEventPublisher events;
 
-    MoneyChanges(ClosedYears years, Team team, People people, Trail trail, ApplicationEventPublisher events) {
+    MoneyChanges(ClosedYears years, Team team, People people, AuditLog auditLog, ApplicationEventPublisher events) {
         this.years = years;
         this.team = team;
         this.people = people;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.events = events;
     }
 
@@ -68,7 +68,7 @@ public class MoneyChanges {
         if (grounds == null || grounds.isBlank()) {
             throw StateMoved.slip("problem.year-closed-grounds", year);
         }
-        trail.record(TrailEntry.of(AuditStream.initiative(closed.initiative()), ClosedYearRecords.CHANGED)
+        auditLog.record(AuditEntry.of(AuditStream.initiative(closed.initiative()), ClosedYearRecords.CHANGED)
                 .with("year", closed.year())
                 .with("grounds", grounds.strip()));
     }

@@ -4,7 +4,7 @@ import java.util.UUID;
 import org.hito.annulment.Annullable;
 import org.hito.annulment.Annulments;
 import org.hito.audit.AuditStream;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditEntry;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeLocks;
@@ -85,7 +85,7 @@ class YearReopening implements Annullable<ClosedYear> {
 
     @Override
     public void annul(ClosedYear year, String grounds) {
-        TrailEntry entry = TrailEntry.of(AuditStream.initiative(year.initiative()), ClosedYearRecords.REOPENED)
+        AuditEntry entry = AuditEntry.of(AuditStream.initiative(year.initiative()), ClosedYearRecords.REOPENED)
                 .with("ofInitiative", year.initiative().toString())
                 .with("year", year.year());
         annulments.add(type(), year.id(), grounds, null, entry);

@@ -3,22 +3,22 @@ package org.hito.finance.receivable;
 import java.time.LocalDate;
 import java.util.Map;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.springframework.stereotype.Component;
 
 /** Writes the audit entries about charges and payments. */
 @Component
 class ChargeTrail {
 
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    ChargeTrail(Trail trail) {
-        this.trail = trail;
+    ChargeTrail(AuditLog auditLog) {
+        this.auditLog = auditLog;
     }
 
     void paid(Charge it, Payment payment, Map<String, String> evidence) {
-        trail.record(entry("actor.service-paid", it)
+        auditLog.record(entry("actor.service-paid", it)
                 .with("payment", payment.id().toString())
                 .with("amount", payment.amount())
                 .with("day", payment.day().toString())
@@ -27,14 +27,14 @@ class ChargeTrail {
                 .evidence(evidence));
     }
 
-    TrailEntry annulled(Charge it, Payment payment) {
+    AuditEntry annulled(Charge it, Payment payment) {
         return entry("actor.payment-annulled", it)
                 .with("payment", payment.id().toString())
                 .with("amount", payment.amount());
     }
 
     void corrected(Charge before, Charge now, String grounds) {
-        trail.record(entry("actor.charge-corrected", now)
+        auditLog.record(entry("actor.charge-corrected", now)
                 .with("price", now.amount())
                 .with("payBy", now.payBy().toString())
                 .changed("amount", before.amount(), now.amount())
@@ -44,7 +44,7 @@ class ChargeTrail {
     }
 
     void writtenOff(Charge it, String grounds) {
-        trail.record(entry("actor.charge-written-off", it)
+        auditLog.record(entry("actor.charge-written-off", it)
                 .with("amount", it.left())
                 .with("amountBefore", it.amount())
                 .with("payByBefore", it.payBy().toString())
@@ -52,15 +52,15 @@ class ChargeTrail {
     }
 
     void promised(Charge it, LocalDate day, String words) {
-        trail.record(entry("actor.payment-promised", it)
+        auditLog.record(entry("actor.payment-promised", it)
                 .with("day", day.toString())
                 .with("amountBefore", it.amount())
                 .with("payByBefore", it.payBy().toString())
                 .with("grounds", words));
     }
 
-    private static TrailEntry entry(String event, Charge it) {
-        return TrailEntry.of(AuditStream.initiative(it.initiative()), event)
+    private static AuditEntry entry(String event, Charge it) {
+        return AuditEntry.of(AuditStream.initiative(it.initiative()), event)
                 .with("delivery", it.id().toString())
                 .with("organisation", it.organisation().toString())
                 .with("firm", it.firm())

@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Function;
 import org.hito.annulment.Annulments;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.Cursor;
@@ -55,7 +55,7 @@ public class IssuedStatements {
     private final JdbcClient jdbc;
     private final JsonMapper json;
     private final InitiativeAccess access;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final CurrentActor currentActor;
     private final Clock clock;
 
@@ -63,13 +63,13 @@ public class IssuedStatements {
             JdbcClient jdbc,
             JsonMapper json,
             InitiativeAccess access,
-            Trail trail,
+            AuditLog auditLog,
             CurrentActor currentActor,
             Clock clock) {
         this.jdbc = jdbc;
         this.json = json;
         this.access = access;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.currentActor = currentActor;
         this.clock = clock;
     }
@@ -152,7 +152,7 @@ public class IssuedStatements {
                         "INSERT INTO finance_statement_file (id, statement, format, content) VALUES (?, ?, ?, ?)")
                 .params(UUID.randomUUID(), issued.id(), format.name(), content)
                 .update());
-        trail.record(StatementRecords.TYPE
+        auditLog.record(StatementRecords.TYPE
                 .entry(StatementRecords.ISSUED, issued)
                 .with(StatementRecords.FIGURES_HASH, Sha256.hex(figures + reported)));
         return issued;

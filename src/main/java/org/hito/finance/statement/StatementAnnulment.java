@@ -4,7 +4,7 @@ import java.util.UUID;
 import org.hito.annulment.Annullable;
 import org.hito.annulment.Annulments;
 import org.hito.audit.AuditStream;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditEntry;
 import org.hito.platform.Permission;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -67,7 +67,7 @@ class StatementAnnulment implements Annullable<IssuedStatement> {
 
     @Override
     public void annul(IssuedStatement statement, String grounds) {
-        TrailEntry entry = TrailEntry.of(AuditStream.SYSTEM, StatementRecords.ANNULLED)
+        AuditEntry entry = AuditEntry.of(AuditStream.SYSTEM, StatementRecords.ANNULLED)
                 .with(StatementRecords.NUMBER, statement.number());
         annulments.add(type(), statement.id(), grounds, null, entry);
         statement.initiatives().forEach(notices::refresh);

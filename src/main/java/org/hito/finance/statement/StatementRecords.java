@@ -10,7 +10,7 @@ import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.RetentionClass;
-import org.hito.audit.record.TrailedRows;
+import org.hito.audit.record.AuditedRows;
 import org.springframework.stereotype.Component;
 
 /**
@@ -68,9 +68,9 @@ class StatementRecords implements RecordDeclaration {
             FROM annulment a JOIN finance_statement s ON s.id = a.record WHERE a.type = 'statement'
             """;
 
-    private final TrailedRows rows;
+    private final AuditedRows rows;
 
-    StatementRecords(TrailedRows rows) {
+    StatementRecords(AuditedRows rows) {
         this.rows = rows;
     }
 

@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.firms.need.Need;
 import org.hito.form.FieldError;
 import org.hito.form.FormOption;
@@ -41,7 +41,7 @@ class AnchorVersions {
     private final ActorRegister register;
     private final Participation participation;
     private final Organisations organisations;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final CurrentActor currentActor;
     private final Clock clock;
 
@@ -51,7 +51,7 @@ class AnchorVersions {
             ActorRegister register,
             Participation participation,
             Organisations organisations,
-            Trail trail,
+            AuditLog auditLog,
             CurrentActor currentActor,
             Clock clock) {
         this.table = table;
@@ -59,7 +59,7 @@ class AnchorVersions {
         this.register = register;
         this.participation = participation;
         this.organisations = organisations;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.currentActor = currentActor;
         this.clock = clock;
     }
@@ -88,7 +88,7 @@ class AnchorVersions {
                 clock.instant());
         table.add(now);
         register.contributors(now.initiative(), List.of(anchor(now.firm().name())));
-        trail.record(TrailEntry.of(AuditStream.initiative(now.initiative()), event(before, now))
+        auditLog.record(AuditEntry.of(AuditStream.initiative(now.initiative()), event(before, now))
                 .with("anchor", now.id().toString())
                 .with("firm", now.firm().name())
                 .with(

@@ -7,8 +7,8 @@ import java.util.Objects;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.ChangeLog;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.command.CommandRoute;
 import org.hito.command.Edit;
 import org.hito.command.None;
@@ -45,7 +45,7 @@ public class CheckCommitments implements FormCommand<FollowedCommitment, None>, 
     private final CommitmentTable table;
     private final CommitmentChecks checks;
     private final TeamAccess team;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final CurrentActor currentActor;
     private final JsonMapper json;
     private final Clock clock;
@@ -55,7 +55,7 @@ public class CheckCommitments implements FormCommand<FollowedCommitment, None>, 
             CommitmentTable table,
             CommitmentChecks checks,
             TeamAccess team,
-            Trail trail,
+            AuditLog auditLog,
             CurrentActor currentActor,
             JsonMapper json,
             Clock clock) {
@@ -63,7 +63,7 @@ public class CheckCommitments implements FormCommand<FollowedCommitment, None>, 
         this.table = table;
         this.checks = checks;
         this.team = team;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.currentActor = currentActor;
         this.json = json;
         this.clock = clock;
@@ -168,7 +168,7 @@ public class CheckCommitments implements FormCommand<FollowedCommitment, None>, 
                         told.words(),
                         currentActor.person(),
                         clock.instant()));
-        TrailEntry entry = TrailEntry.of(
+        AuditEntry entry = AuditEntry.of(
                         AuditStream.initiative(it.initiative()),
                         switch (told.kept()) {
                             case YES -> "business.commitment-kept";
@@ -179,7 +179,7 @@ public class CheckCommitments implements FormCommand<FollowedCommitment, None>, 
                 .with("name", it.by().name())
                 .with("description", it.commitment().description());
         Result before = it.result();
-        trail.record(
+        auditLog.record(
                 before == null
                         ? entry.with("hours", told.hours())
                                 .with("amount", told.amount())
@@ -188,15 +188,15 @@ public class CheckCommitments implements FormCommand<FollowedCommitment, None>, 
     }
 
     /** Logs the old and the new value of each field. */
-    private static TrailEntry corrected(TrailEntry entry, Result before, CheckCommitmentsForm.Row told) {
-        TrailEntry corrected = entry.with("was", before.kept().standing.name())
+    private static AuditEntry corrected(AuditEntry entry, Result before, CheckCommitmentsForm.Row told) {
+        AuditEntry corrected = entry.with("was", before.kept().standing.name())
                 .with("became", told.kept().standing.name());
         corrected = sides(corrected, "hours", before.hours(), told.hours());
         corrected = sides(corrected, "amount", before.amount(), told.amount());
         return sides(corrected, "words", before.words(), told.words());
     }
 
-    private static TrailEntry sides(TrailEntry entry, String key, @Nullable Object before, @Nullable Object now) {
+    private static AuditEntry sides(AuditEntry entry, String key, @Nullable Object before, @Nullable Object now) {
         return before == null && now == null ? entry.with(key, null) : entry.changed(key, before, now);
     }
 }

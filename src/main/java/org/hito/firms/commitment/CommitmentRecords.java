@@ -21,8 +21,8 @@ import org.hito.audit.record.PageContent;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
-import org.hito.audit.record.Survivors;
-import org.hito.audit.record.TrailedRows;
+import org.hito.audit.record.MergedOrganisationIds;
+import org.hito.audit.record.AuditedRows;
 import org.hito.platform.Cursor;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -40,11 +40,11 @@ class CommitmentRecords implements RecordDeclaration {
             "business.commitment-partly-kept", "PARTLY_KEPT",
             "business.commitment-not-kept", "NOT_KEPT");
 
-    private final TrailedRows rows;
+    private final AuditedRows rows;
     private final JdbcClient jdbc;
     private final History history;
 
-    CommitmentRecords(TrailedRows rows, JdbcClient jdbc, History history) {
+    CommitmentRecords(AuditedRows rows, JdbcClient jdbc, History history) {
         this.rows = rows;
         this.jdbc = jdbc;
         this.history = history;
@@ -123,7 +123,7 @@ class CommitmentRecords implements RecordDeclaration {
                                         SELECT c.id AS commitment, c.initiative, a.organisation
                                         FROM actor_commitment c LEFT JOIN actor a ON a.id = c.actor WHERE c.actor IS NOT NULL OR NOT c.dropped
                                         """),
-                                new Survivors(jdbc))
+                                new MergedOrganisationIds(jdbc))
                         .since(ORGANISATION),
                 new Comparison(
                         COMMITMENT,

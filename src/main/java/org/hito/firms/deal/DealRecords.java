@@ -13,7 +13,7 @@ import org.hito.audit.record.PageContent;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
-import org.hito.audit.record.TrailedRows;
+import org.hito.audit.record.AuditedRows;
 import org.hito.initiative.TeamAccess;
 import org.hito.organisation.register.LivingOrganisation;
 import org.hito.register.Registers;
@@ -36,9 +36,9 @@ class DealRecords implements RecordDeclaration {
             'seller', t.seller, 'buyer', t.buyer, 'buyerName', t.buyer_name, 'what', t.what, 'amount', t.amount, 'currency', t.currency, 'day', t.day
             """;
 
-    private final TrailedRows rows;
+    private final AuditedRows rows;
 
-    DealRecords(TrailedRows rows) {
+    DealRecords(AuditedRows rows) {
         this.rows = rows;
     }
 

@@ -3,8 +3,8 @@ package org.hito.firms.deal;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.firms.event.Encounter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -23,14 +23,14 @@ class DealTrail {
     /** The key for the complete terms after the change. */
     static final String TERMS = "terms";
 
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    DealTrail(Trail trail) {
-        this.trail = trail;
+    DealTrail(AuditLog auditLog) {
+        this.auditLog = auditLog;
     }
 
     void agreed(Encounter encounter, AgreedContact it) {
-        trail.record(about(encounter, "business.contact-agreed", it.firm().name())
+        auditLog.record(about(encounter, "business.contact-agreed", it.firm().name())
                 .with("other", it.other().name())
                 .with("agreed", it.agreed())
                 .with(CONTACT, it.id().toString())
@@ -38,7 +38,7 @@ class DealTrail {
     }
 
     void sold(Encounter encounter, Deal it) {
-        trail.record(about(
+        auditLog.record(about(
                         encounter,
                         it.byFirm() ? "business.sales-told" : "business.deal-recorded",
                         it.seller().name())
@@ -51,13 +51,13 @@ class DealTrail {
     }
 
     void direct(String event, Deal it, @Nullable String grounds) {
-        TrailEntry entry = TrailEntry.of(AuditStream.initiative(it.initiative()), event)
+        AuditEntry entry = AuditEntry.of(AuditStream.initiative(it.initiative()), event)
                 .with(DEAL, it.id().toString())
                 .with("firm", it.seller().name())
                 .with("amount", it.amount())
                 .with("currency", it.currency())
                 .with("grounds", grounds);
-        trail.record(event.equals(DIRECT_REMOVED) ? entry : entry.with(TERMS, terms(it)));
+        auditLog.record(event.equals(DIRECT_REMOVED) ? entry : entry.with(TERMS, terms(it)));
     }
 
     static Map<String, @Nullable Object> terms(Deal it) {
@@ -87,8 +87,8 @@ class DealTrail {
         terms.put(side + "Name", it == null ? null : it.name());
     }
 
-    private static TrailEntry about(Encounter encounter, String event, String firm) {
-        return TrailEntry.of(AuditStream.initiative(encounter.initiative()), event)
+    private static AuditEntry about(Encounter encounter, String event, String firm) {
+        return AuditEntry.of(AuditStream.initiative(encounter.initiative()), event)
                 .with("encounter", encounter.id().toString())
                 .with("name", encounter.name())
                 .with("firm", firm);

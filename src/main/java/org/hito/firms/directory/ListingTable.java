@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.initiative.InitiativeLocks;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentActor;
@@ -45,7 +45,7 @@ class ListingTable {
     private final CurrentActor actor;
     private final CommunityCalendar calendar;
     private final Clock clock;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
     ListingTable(
             JdbcClient jdbc,
@@ -53,13 +53,13 @@ class ListingTable {
             CurrentActor actor,
             CommunityCalendar calendar,
             Clock clock,
-            Trail trail) {
+            AuditLog auditLog) {
         this.jdbc = jdbc;
         this.locks = locks;
         this.actor = actor;
         this.calendar = calendar;
         this.clock = clock;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     /** The listings that contain all search terms, by the firm's name. */
@@ -133,7 +133,7 @@ class ListingTable {
 
     private Listing log(String event, UUID id) {
         Listing stored = jdbc.sql(SELECT + "it.id = ?").param(id).query(ROW).single();
-        trail.record(ListingRecords.TYPE.entry(event, stored));
+        auditLog.record(ListingRecords.TYPE.entry(event, stored));
         return stored;
     }
 }

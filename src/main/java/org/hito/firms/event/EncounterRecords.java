@@ -16,7 +16,7 @@ import org.hito.audit.record.LiveTable;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
-import org.hito.audit.record.TrailedRows;
+import org.hito.audit.record.AuditedRows;
 import org.hito.initiative.TeamAccess;
 import org.hito.register.Registers;
 import org.hito.register.RowCorrections;
@@ -47,10 +47,10 @@ class EncounterRecords implements RecordDeclaration {
             "business.invitation-declined", GuestAnswer.NO.name(),
             "business.guest-taken-off", NOTHING);
 
-    private final TrailedRows rows;
+    private final AuditedRows rows;
     private final Encounters encounters;
 
-    EncounterRecords(TrailedRows rows, Encounters encounters) {
+    EncounterRecords(AuditedRows rows, Encounters encounters) {
         this.rows = rows;
         this.encounters = encounters;
     }

@@ -3,8 +3,8 @@ package org.hito.firms.event;
 import java.util.List;
 import java.util.Map;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.firms.event.EncounterChange.ChangedAnswer;
 import org.hito.firms.need.Need;
 import org.jspecify.annotations.Nullable;
@@ -16,14 +16,14 @@ class EncounterTrail {
 
     static final String FIRM = "organisation";
 
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    EncounterTrail(Trail trail) {
-        this.trail = trail;
+    EncounterTrail(AuditLog auditLog) {
+        this.auditLog = auditLog;
     }
 
     void convened(Encounter it, int guests) {
-        trail.record(about(it, "business.encounter-convened")
+        auditLog.record(about(it, "business.encounter-convened")
                 .with("kind", it.kind().name())
                 .with("firstDay", it.firstDay().toString())
                 .with("lastDay", it.lastDay().toString())
@@ -36,14 +36,14 @@ class EncounterTrail {
 
     /** @param told the changed result's id and current terms */
     void changed(Encounter it, EncounterChange change, Map<String, @Nullable Object> told) {
-        TrailEntry entry = about(it, event(change)).with("what", change.name());
+        AuditEntry entry = about(it, event(change)).with("what", change.name());
         for (ChangedAnswer answer : change.answers()) {
             entry = entry.changed(answer.key(), answer.before(), answer.after());
         }
         for (Map.Entry<String, @Nullable Object> one : told.entrySet()) {
             entry = entry.with(one.getKey(), one.getValue());
         }
-        trail.record(entry.with("grounds", change.grounds()));
+        auditLog.record(entry.with("grounds", change.grounds()));
     }
 
     private static String event(EncounterChange change) {
@@ -55,35 +55,35 @@ class EncounterTrail {
     }
 
     void invited(Encounter it, List<Guest> guests) {
-        trail.record(about(it, "business.firms-invited")
+        auditLog.record(about(it, "business.firms-invited")
                 .with("guests", guests.size())
                 .with("firms", guests.stream().map(guest -> guest.firm().name()).toList()));
     }
 
     void answered(Encounter it, Need.Firm firm, GuestAnswer answer) {
-        trail.record(
+        auditLog.record(
                 about(it, answer == GuestAnswer.YES ? "business.invitation-accepted" : "business.invitation-declined")
                         .with("firm", firm.name())
                         .with(FIRM, firm.id().toString()));
     }
 
     void takenOff(Encounter it, Need.Firm firm, String grounds) {
-        trail.record(about(it, "business.guest-taken-off")
+        auditLog.record(about(it, "business.guest-taken-off")
                 .with("firm", firm.name())
                 .with(FIRM, firm.id().toString())
                 .with("grounds", grounds));
     }
 
     void planned(Encounter it, int meetings) {
-        trail.record(about(it, "business.meetings-planned").with("meetings", meetings));
+        auditLog.record(about(it, "business.meetings-planned").with("meetings", meetings));
     }
 
     void seen(Encounter it, int firms) {
-        trail.record(about(it, "business.guests-seen").with("firms", firms));
+        auditLog.record(about(it, "business.guests-seen").with("firms", firms));
     }
 
     void concluded(Encounter it, EncounterStatus status, String summary) {
-        trail.record(about(
+        auditLog.record(about(
                         it,
                         status == EncounterStatus.TOOK_PLACE
                                 ? "business.encounter-concluded"
@@ -91,8 +91,8 @@ class EncounterTrail {
                 .with("summary", summary));
     }
 
-    private static TrailEntry about(Encounter it, String event) {
-        return TrailEntry.of(AuditStream.initiative(it.initiative()), event)
+    private static AuditEntry about(Encounter it, String event) {
+        return AuditEntry.of(AuditStream.initiative(it.initiative()), event)
                 .with("encounter", it.id().toString())
                 .with("name", it.name());
     }

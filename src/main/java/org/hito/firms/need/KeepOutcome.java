@@ -4,8 +4,8 @@ import java.math.BigDecimal;
 import java.time.Clock;
 import java.util.Objects;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.StateMoved;
 import org.springframework.stereotype.Component;
@@ -17,13 +17,13 @@ import org.springframework.transaction.annotation.Transactional;
 public class KeepOutcome {
 
     private final NeedTable table;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final CurrentActor currentActor;
     private final Clock clock;
 
-    KeepOutcome(NeedTable table, Trail trail, CurrentActor currentActor, Clock clock) {
+    KeepOutcome(NeedTable table, AuditLog auditLog, CurrentActor currentActor, Clock clock) {
         this.table = table;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.currentActor = currentActor;
         this.clock = clock;
     }
@@ -36,7 +36,7 @@ public class KeepOutcome {
         if (!table.outcome(answer.id(), outcome, currentActor.get().person())) {
             throw StateMoved.slip("problem.outcome-told");
         }
-        trail.record(TrailEntry.of(AuditStream.initiative(need.initiative()), "business.outcome-told")
+        auditLog.record(AuditEntry.of(AuditStream.initiative(need.initiative()), "business.outcome-told")
                 .with("need", need.id().toString())
                 .with("firm", need.firm() == null ? null : need.firm().name())
                 .with("what", need.what())

@@ -11,13 +11,13 @@ import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Reading;
 import org.hito.audit.Comparison.Rows;
-import org.hito.audit.ErasedWords;
+import org.hito.audit.ErasureTerms;
 import org.hito.audit.record.PageContent;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
-import org.hito.audit.record.Survivors;
-import org.hito.audit.record.TrailedRows;
+import org.hito.audit.record.MergedOrganisationIds;
+import org.hito.audit.record.AuditedRows;
 import org.hito.initiative.TeamAccess;
 import org.hito.register.Registers;
 import org.hito.register.RowCorrections;
@@ -40,11 +40,11 @@ class NeedRecords implements RecordDeclaration {
     private static final List<String> SAID = List.of("area", "source", "day");
     private static final List<String> ANSWERED = List.of("kind", "about", "words", AUTHOR);
 
-    private final TrailedRows rows;
+    private final AuditedRows rows;
     private final JdbcClient jdbc;
     private final Needs needs;
 
-    NeedRecords(TrailedRows rows, JdbcClient jdbc, Needs needs) {
+    NeedRecords(AuditedRows rows, JdbcClient jdbc, Needs needs) {
         this.rows = rows;
         this.jdbc = jdbc;
         this.needs = needs;
@@ -115,7 +115,7 @@ class NeedRecords implements RecordDeclaration {
                         List.of("what"),
                         Match.LAST,
                         of("SELECT id AS need, initiative, what FROM business_need"),
-                        (event, what) -> event.equals(DROPPED) ? null : ErasedWords.areMarkedIn(what) ? UNTOLD : what),
+                        (event, what) -> event.equals(DROPPED) ? null : ErasureTerms.areMarkedIn(what) ? UNTOLD : what),
                 new Comparison(
                                 NEED,
                                 Set.of(TOLD, RECORDED),
@@ -123,7 +123,7 @@ class NeedRecords implements RecordDeclaration {
                                 List.of(FIRM),
                                 Match.COPY,
                                 of("SELECT id AS need, initiative, organisation FROM business_need"),
-                                new Survivors(jdbc))
+                                new MergedOrganisationIds(jdbc))
                         .since(FIRM),
                 new Comparison(
                                 NEED,

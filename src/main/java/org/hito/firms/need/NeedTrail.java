@@ -1,22 +1,22 @@
 package org.hito.firms.need;
 
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.springframework.stereotype.Component;
 
 /** Writes the audit entries about needs. */
 @Component
 class NeedTrail {
 
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    NeedTrail(Trail trail) {
-        this.trail = trail;
+    NeedTrail(AuditLog auditLog) {
+        this.auditLog = auditLog;
     }
 
     void recorded(Need it) {
-        trail.record(about(it, it.source() == NeedSource.FIRM ? "business.need-told" : "business.need-recorded")
+        auditLog.record(about(it, it.source() == NeedSource.FIRM ? "business.need-told" : "business.need-recorded")
                 .with("area", it.area() == null ? null : it.area().name())
                 .with("source", it.source().name())
                 .with("organisation", it.firm() == null ? null : it.firm().id().toString())
@@ -24,12 +24,12 @@ class NeedTrail {
     }
 
     void dropped(Need it) {
-        trail.record(about(it, "business.need-dropped"));
+        auditLog.record(about(it, "business.need-dropped"));
     }
 
     void answered(Need it, Answer answer) {
         boolean nothing = answer.kind() == AnswerKind.NOTHING;
-        trail.record(about(it, nothing ? "business.need-not-answered" : "business.need-answered")
+        auditLog.record(about(it, nothing ? "business.need-not-answered" : "business.need-answered")
                 .with("answer", answer.id().toString())
                 .with("kind", answer.kind().name())
                 .with("about", answer.about() == null ? null : answer.about().toString())
@@ -37,8 +37,8 @@ class NeedTrail {
                 .with("words", answer.words()));
     }
 
-    private static TrailEntry about(Need it, String event) {
-        return TrailEntry.of(AuditStream.initiative(it.initiative()), event)
+    private static AuditEntry about(Need it, String event) {
+        return AuditEntry.of(AuditStream.initiative(it.initiative()), event)
                 .with("need", it.id().toString())
                 .with("firm", it.firm() == null ? null : it.firm().name())
                 .with("what", it.what());

@@ -10,10 +10,10 @@ import java.util.stream.Stream;
 import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Reading;
-import org.hito.audit.ErasedWords;
-import org.hito.audit.TrailEntry;
-import org.hito.audit.record.Survivors;
-import org.hito.audit.record.TrailedRows;
+import org.hito.audit.ErasureTerms;
+import org.hito.audit.AuditEntry;
+import org.hito.audit.record.MergedOrganisationIds;
+import org.hito.audit.record.AuditedRows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -46,10 +46,10 @@ class NetworkComparisons {
             FROM business_network_event e JOIN business_network n ON n.id = e.network
             """;
 
-    private final TrailedRows rows;
+    private final AuditedRows rows;
     private final JdbcClient jdbc;
 
-    NetworkComparisons(TrailedRows rows, JdbcClient jdbc) {
+    NetworkComparisons(AuditedRows rows, JdbcClient jdbc) {
         this.rows = rows;
         this.jdbc = jdbc;
     }
@@ -61,9 +61,9 @@ class NetworkComparisons {
     }
 
     /** Earlier releases logged the names of members, which may have changed since, and not their ids. */
-    List<TrailEntry> baseline() {
+    List<AuditEntry> baseline() {
         return memberships().all().stream()
-                .map(it -> TrailEntry.of(it.stream(), CARRIED_OVER)
+                .map(it -> AuditEntry.of(it.stream(), CARRIED_OVER)
                         .with(KIND, it.values().get(KIND))
                         .with("name", it.values().get("name"))
                         .with(MEMBERS, it.values().get(MEMBERS)))
@@ -71,8 +71,8 @@ class NetworkComparisons {
     }
 
     List<Comparison> comparisons() {
-        Survivors survivors = new Survivors(jdbc);
-        Reading reading = (event, value) -> isErased(value) ? Comparison.UNTOLD : afterMerges(value, survivors);
+        MergedOrganisationIds mergedOrganisationIds = new MergedOrganisationIds(jdbc);
+        Reading reading = (event, value) -> isErased(value) ? Comparison.UNTOLD : afterMerges(value, mergedOrganisationIds);
         return List.of(
                 compared(
                         Set.of(FOUNDED),
@@ -146,7 +146,7 @@ class NetworkComparisons {
     }
 
     private static boolean isErased(@Nullable Object value) {
-        return ErasedWords.areMarkedIn(String.valueOf(value));
+        return ErasureTerms.areMarkedIn(String.valueOf(value));
     }
 
     /** Sorts a list of firms or memberships, with each firm replaced by the one that it was merged into. */

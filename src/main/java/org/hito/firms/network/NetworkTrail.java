@@ -3,8 +3,8 @@ package org.hito.firms.network;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.firms.need.Need;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -13,16 +13,16 @@ import org.springframework.stereotype.Component;
 @Component
 class NetworkTrail {
 
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final NetworkComparisons stored;
 
-    NetworkTrail(Trail trail, NetworkComparisons stored) {
-        this.trail = trail;
+    NetworkTrail(AuditLog auditLog, NetworkComparisons stored) {
+        this.auditLog = auditLog;
         this.stored = stored;
     }
 
     void founded(FirmNetwork it) {
-        trail.record(withMembers(it, "business.network-founded")
+        auditLog.record(withMembers(it, "business.network-founded")
                 .with("purpose", it.purpose())
                 .with(
                         "firms",
@@ -34,19 +34,19 @@ class NetworkTrail {
     }
 
     void joined(FirmNetwork it, String firm, String day) {
-        trail.record(
+        auditLog.record(
                 withMembers(it, "business.network-joined").with("firm", firm).with("day", day));
     }
 
     void left(FirmNetwork it, String firm, String day, @Nullable String grounds) {
-        trail.record(withMembers(it, "business.network-left")
+        auditLog.record(withMembers(it, "business.network-left")
                 .with("firm", firm)
                 .with("day", day)
                 .with("grounds", grounds));
     }
 
     void happened(FirmNetwork it, FirmNetwork.Event event, Map<String, String> evidence) {
-        trail.record(about(it, event.meeting() ? "business.network-met" : "business.network-acted")
+        auditLog.record(about(it, event.meeting() ? "business.network-met" : "business.network-acted")
                 .with("event", event.id().toString())
                 .with("kind", event.kind().name())
                 .with("words", event.words())
@@ -61,17 +61,17 @@ class NetworkTrail {
     }
 
     void ruled(FirmNetwork it, FirmNetwork.Rules now) {
-        trail.record(about(it, "business.network-rules-changed")
+        auditLog.record(about(it, "business.network-rules-changed")
                 .changed("rules", it.rules().get(0).words(), now.words())
                 .with("day", now.day().toString()));
     }
 
-    private TrailEntry withMembers(FirmNetwork it, String event) {
+    private AuditEntry withMembers(FirmNetwork it, String event) {
         return about(it, event).with(NetworkComparisons.MEMBERS, stored.members(it.id()));
     }
 
-    private static TrailEntry about(FirmNetwork it, String event) {
-        return TrailEntry.of(AuditStream.initiative(it.initiative()), event)
+    private static AuditEntry about(FirmNetwork it, String event) {
+        return AuditEntry.of(AuditStream.initiative(it.initiative()), event)
                 .with("network", it.id().toString())
                 .with("name", it.name());
     }

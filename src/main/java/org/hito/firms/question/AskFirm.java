@@ -8,8 +8,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.firms.need.Need;
 import org.hito.identity.SecretToken;
 import org.hito.initiative.Initiatives;
@@ -38,7 +38,7 @@ public class AskFirm {
     private final ActorRegister register;
     private final Initiatives initiatives;
     private final FirmCalls calls;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final Moments moments;
     private final Clock clock;
 
@@ -49,7 +49,7 @@ public class AskFirm {
             ActorRegister register,
             Initiatives initiatives,
             FirmCalls calls,
-            Trail trail,
+            AuditLog auditLog,
             Moments moments,
             Clock clock) {
         this.table = table;
@@ -58,7 +58,7 @@ public class AskFirm {
         this.register = register;
         this.initiatives = initiatives;
         this.calls = calls;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.moments = moments;
         this.clock = clock;
     }
@@ -196,7 +196,7 @@ public class AskFirm {
     }
 
     private void record(String event, FirmQuestion asked) {
-        trail.record(TrailEntry.of(AuditStream.initiative(asked.initiative()), event)
+        auditLog.record(AuditEntry.of(AuditStream.initiative(asked.initiative()), event)
                 .with("question", asked.id().toString())
                 .with("firm", asked.firm().name())
                 .with("about", asked.about().name()));

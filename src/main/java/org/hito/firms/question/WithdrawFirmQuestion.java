@@ -3,8 +3,8 @@ package org.hito.firms.question;
 import java.time.Clock;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.Irreversible;
@@ -41,7 +41,7 @@ public class WithdrawFirmQuestion
     private final InitiativeAccess access;
     private final TeamAccess team;
     private final QuestionRetraction retraction;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final Clock clock;
 
     WithdrawFirmQuestion(
@@ -49,13 +49,13 @@ public class WithdrawFirmQuestion
             InitiativeAccess access,
             TeamAccess team,
             QuestionRetraction retraction,
-            Trail trail,
+            AuditLog auditLog,
             Clock clock) {
         this.table = table;
         this.access = access;
         this.team = team;
         this.retraction = retraction;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.clock = clock;
     }
 
@@ -84,7 +84,7 @@ public class WithdrawFirmQuestion
             throw new StateMoved("problem.question-closed");
         }
         retraction.retract(question);
-        trail.record(TrailEntry.of(AuditStream.initiative(question.initiative()), "business.question-withdrawn")
+        auditLog.record(AuditEntry.of(AuditStream.initiative(question.initiative()), "business.question-withdrawn")
                 .with("question", question.id().toString())
                 .with("firm", question.firm().name()));
         return None.NONE;

@@ -18,7 +18,7 @@ import org.hito.annulment.Annulments;
 import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Reading;
 import org.hito.audit.Comparison.Rows;
-import org.hito.audit.ErasedWords;
+import org.hito.audit.ErasureTerms;
 import org.hito.audit.record.EntryLinks;
 import org.hito.audit.record.LiveTable;
 import org.hito.audit.record.PageContent;
@@ -30,8 +30,8 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
 import org.hito.audit.record.Summary;
-import org.hito.audit.record.Survivors;
-import org.hito.audit.record.TrailedRows;
+import org.hito.audit.record.MergedOrganisationIds;
+import org.hito.audit.record.AuditedRows;
 import org.hito.finance.receivable.ChargeChange;
 import org.hito.finance.receivable.ChargeList;
 import org.hito.finance.receivable.Payment;
@@ -65,12 +65,12 @@ class ChargeRecords implements RecordDeclaration {
             "actor.payment-promised",
             ChargeChange.Kind.PROMISED);
 
-    private final TrailedRows rows;
+    private final AuditedRows rows;
     private final JdbcClient jdbc;
     private final Services services;
     private final ChargeList chargeList;
 
-    ChargeRecords(TrailedRows rows, JdbcClient jdbc, Services services, ChargeList chargeList) {
+    ChargeRecords(AuditedRows rows, JdbcClient jdbc, Services services, ChargeList chargeList) {
         this.rows = rows;
         this.jdbc = jdbc;
         this.services = services;
@@ -234,7 +234,7 @@ class ChargeRecords implements RecordDeclaration {
                         List.of("organisation"),
                         COPY,
                         of("SELECT d.id AS delivery, s.initiative, d.organisation" + OF_SERVICE),
-                        new Survivors(jdbc)),
+                        new MergedOrganisationIds(jdbc)),
                 new Comparison(
                                 CHARGE,
                                 Set.of("actor.service-delivered"),
@@ -319,7 +319,7 @@ class ChargeRecords implements RecordDeclaration {
         public @Nullable Object of(String event, @Nullable Object value) {
             return event.equals(value)
                     ? String.valueOf(CHANGED.get(event))
-                    : ErasedWords.areMarkedIn(value) ? UNTOLD : value;
+                    : ErasureTerms.areMarkedIn(value) ? UNTOLD : value;
         }
 
         @Override

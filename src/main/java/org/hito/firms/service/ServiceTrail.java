@@ -3,22 +3,22 @@ package org.hito.firms.service;
 import java.time.Instant;
 import java.util.Map;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.springframework.stereotype.Component;
 
 /** Writes the audit entries about services to the history of the initiative that offers them. */
 @Component
 class ServiceTrail {
 
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    ServiceTrail(Trail trail) {
-        this.trail = trail;
+    ServiceTrail(AuditLog auditLog) {
+        this.auditLog = auditLog;
     }
 
     void registered(ClusterService it) {
-        trail.record(entry("actor.service-registered", it)
+        auditLog.record(entry("actor.service-registered", it)
                 .with("line", it.line().name())
                 .with("charging", it.charging().name())
                 .with("price", it.price())
@@ -27,12 +27,12 @@ class ServiceTrail {
     }
 
     void retired(ClusterService it, String grounds, Instant at) {
-        trail.record(entry("actor.service-retired", it).with("grounds", grounds).with("retiredAt", at.toString()));
+        auditLog.record(entry("actor.service-retired", it).with("grounds", grounds).with("retiredAt", at.toString()));
     }
 
     void delivered(ClusterService it, ServiceDelivery delivery, Map<String, String> evidence) {
         Price price = delivery.price();
-        trail.record(entry("actor.service-delivered", it)
+        auditLog.record(entry("actor.service-delivered", it)
                 .with("delivery", delivery.id().toString())
                 .with("organisation", delivery.organisation().toString())
                 .with("firm", delivery.firm())
@@ -52,7 +52,7 @@ class ServiceTrail {
     }
 
     void asked(ClusterService it, ServiceDelivery earlier, String item, String grounds) {
-        trail.record(entry("actor.service-override-asked", it)
+        auditLog.record(entry("actor.service-override-asked", it)
                 .with("organisation", earlier.organisation().toString())
                 .with("firm", earlier.firm())
                 .with("earlier", earlier.id().toString())
@@ -61,7 +61,7 @@ class ServiceTrail {
     }
 
     void decided(ServiceOverride it, ServiceOverride.Status status) {
-        trail.record(TrailEntry.of(
+        auditLog.record(AuditEntry.of(
                         AuditStream.initiative(it.initiative()),
                         status == ServiceOverride.Status.GRANTED
                                 ? "actor.service-override-granted"
@@ -71,8 +71,8 @@ class ServiceTrail {
                 .with("item", it.item().toString()));
     }
 
-    private static TrailEntry entry(String event, ClusterService it) {
-        return TrailEntry.of(AuditStream.initiative(it.initiative()), event)
+    private static AuditEntry entry(String event, ClusterService it) {
+        return AuditEntry.of(AuditStream.initiative(it.initiative()), event)
                 .with("id", it.id().toString())
                 .with("service", it.name());
     }

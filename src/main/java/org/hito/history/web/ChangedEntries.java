@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.hito.audit.EntryCheck;
-import org.hito.audit.History.Place;
+import org.hito.audit.History.EntryRef;
 import org.hito.audit.HistoryEntry;
-import org.hito.audit.TrailVerifier.Flaw;
+import org.hito.audit.AuditLogVerifier.Flaw;
 import org.hito.platform.past.Past;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -27,7 +27,7 @@ public class ChangedEntries {
 
     /** Returns the flaw of each affected line, including lines that combine several entries. */
     public Map<HistoryEntry, Flaw> among(Collection<HistoryLine> lines) {
-        Map<Place, Flaw> found =
+        Map<EntryRef, Flaw> found =
                 flaws(lines.stream().flatMap(ChangedEntries::places).toList());
         Map<HistoryEntry, Flaw> changed = new HashMap<>();
         if (!found.isEmpty()) {
@@ -40,24 +40,24 @@ public class ChangedEntries {
     }
 
     public @Nullable Flaw of(HistoryEntry entry) {
-        Place place = new Place(entry.stream(), entry.seq());
-        return flaws(List.of(place)).get(place);
+        EntryRef entryRef = new EntryRef(entry.stream(), entry.seq());
+        return flaws(List.of(entryRef)).get(entryRef);
     }
 
     /** Returns the numbers of the entries that record which values of this entry were erased, and why. */
     public List<Long> erasures(HistoryEntry entry) {
-        return past.now(() -> check.erasures(new Place(entry.stream(), entry.seq())));
+        return past.now(() -> check.erasures(new EntryRef(entry.stream(), entry.seq())));
     }
 
     /** Always checks against the present, because the entry that records an erasure may be later than the as-of date. */
-    Map<Place, Flaw> flaws(Collection<Place> places) {
+    Map<EntryRef, Flaw> flaws(Collection<EntryRef> places) {
         return past.now(() -> check.flaws(places));
     }
 
-    private static Stream<Place> places(HistoryLine line) {
+    private static Stream<EntryRef> places(HistoryLine line) {
         String stream = line.entry().stream();
         return Stream.concat(
                         Stream.of(line.entry().seq()), line.others().stream().map(HistoryLine.Other::seq))
-                .map(it -> new Place(stream, it));
+                .map(it -> new EntryRef(stream, it));
     }
 }

@@ -67,6 +67,6 @@ class EntryPages {
      */
     private @Nullable Long beside(HistoryEntry entry, int away) {
         long seq = entry.seq() + away;
-        return history.at(List.of(new History.Place(entry.stream(), seq))).isEmpty() ? null : seq;
+        return history.at(List.of(new History.EntryRef(entry.stream(), seq))).isEmpty() ? null : seq;
     }
 }

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.hito.audit.ReadingTrail;
+import org.hito.audit.AuditReadFilter;
 import org.hito.history.EntryFacts;
 import org.hito.history.InitiativeHistory;
 import org.hito.history.InitiativeHistory.Told;
@@ -40,7 +40,7 @@ class HistoryExport {
     private final InitiativeHistory history;
     private final EntryFacts facts;
     private final EntriesAsJson entries;
-    private final ReadingTrail reading;
+    private final AuditReadFilter reading;
     private final JsonMapper json;
     private final CommunityCalendar calendar;
 
@@ -49,7 +49,7 @@ class HistoryExport {
             InitiativeHistory history,
             EntryFacts facts,
             EntriesAsJson entries,
-            ReadingTrail reading,
+            AuditReadFilter reading,
             JsonMapper json,
             CommunityCalendar calendar) {
         this.frames = frames;

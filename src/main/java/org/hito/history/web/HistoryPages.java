@@ -3,7 +3,7 @@ package org.hito.history.web;
 import java.util.List;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Checkpoints;
-import org.hito.audit.TrailAlarm;
+import org.hito.audit.AuditLogAlarm;
 import org.hito.history.InitiativeHistory;
 import org.hito.history.InitiativeHistory.Filter;
 import org.hito.initiative.InitiativeAccess.Sight;
@@ -89,7 +89,7 @@ class HistoryPages {
     }
 
     /** Loads the warnings shown if the history was altered outside Hito. */
-    private List<TrailAlarm> alarms(InitiativeFrame frame) {
+    private List<AuditLogAlarm> alarms(InitiativeFrame frame) {
         return checkpoints.alarms(AuditStream.initiative(frame.id()));
     }
 }

@@ -11,7 +11,7 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.History;
 import org.hito.audit.HistoryEntry;
 import org.hito.audit.HistorySearch;
-import org.hito.audit.HistorySearch.Sought;
+import org.hito.audit.HistorySearch.Criteria;
 import org.hito.history.InitiativeHistory;
 import org.hito.history.InitiativeHistory.Told;
 import org.hito.history.TrailNames;
@@ -94,12 +94,12 @@ public class ToldEntries {
         if (!people.current().has(Role.AUDITOR)) {
             return List.of();
         }
-        Sought sought = new Sought(List.of(), null, Set.of(thing), Set.of(kind), Set.of(), null, null);
+        Criteria criteria = new Criteria(List.of(), null, Set.of(thing), Set.of(kind), Set.of(), null, null);
         Instant then = PastMoment.read();
         // with an as-of date, a cursor at that moment skips the later entries
         String after = then == null ? null : Cursor.of(then, "", 0L).encoded();
         List<Placed> found =
-                new ArrayList<>(search.page(sought, after, PageLimit.MAX).with(history::told).items().stream()
+                new ArrayList<>(search.page(criteria, after, PageLimit.MAX).with(history::told).items().stream()
                         .map(it -> new Placed(it.sentence(), it.path(), place(it.entry())))
                         .toList());
         Collections.reverse(found);

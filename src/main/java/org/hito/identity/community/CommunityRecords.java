@@ -10,7 +10,7 @@ import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Reading;
 import org.hito.audit.Comparison.Row;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditEntry;
 import org.hito.audit.record.Aspect;
 import org.hito.audit.record.Baseline;
 import org.hito.audit.record.RecordDeclaration;
@@ -60,8 +60,8 @@ class CommunityRecords implements RecordDeclaration {
         this.baselines = baselines;
     }
 
-    static TrailEntry stored(String setting, String value) {
-        return TrailEntry.of(AuditStream.SYSTEM, STORED).with(NAME, setting).with(VALUE, value);
+    static AuditEntry stored(String setting, String value) {
+        return AuditEntry.of(AuditStream.SYSTEM, STORED).with(NAME, setting).with(VALUE, value);
     }
 
     @Override

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.platform.BadInput;
@@ -32,7 +32,7 @@ public class DecideSettings {
     private final SettingTable table;
     private final People people;
     private final Community community;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final ApplicationEventPublisher events;
     private final Clock clock;
 
@@ -42,7 +42,7 @@ public class DecideSettings {
             SettingTable table,
             People people,
             Community community,
-            Trail trail,
+            AuditLog auditLog,
             ApplicationEventPublisher events,
             Clock clock) {
         this.all = all;
@@ -50,7 +50,7 @@ public class DecideSettings {
         this.table = table;
         this.people = people;
         this.community = community;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.events = events;
         this.clock = clock;
     }
@@ -117,7 +117,7 @@ public class DecideSettings {
         if (settings.stored(name).isEmpty()) {
             String value = settings.value(setting(name));
             table.put(name, new SettingTable.Decided(value, people.current().id(), clock.instant()));
-            trail.record(CommunityRecords.stored(name, value));
+            auditLog.record(CommunityRecords.stored(name, value));
         }
     }
 
@@ -126,10 +126,10 @@ public class DecideSettings {
         if (!before.equals(value)) {
             setting.changeable().require();
             table.put(setting.name(), new SettingTable.Decided(value, by, clock.instant()));
-            TrailEntry entry = TrailEntry.of(AuditStream.SYSTEM, CHANGED)
+            AuditEntry entry = AuditEntry.of(AuditStream.SYSTEM, CHANGED)
                     .with("communitySetting", setting.name())
                     .changed("settingValue", before, value);
-            trail.record(grounds == null ? entry : entry.with("grounds", grounds));
+            auditLog.record(grounds == null ? entry : entry.with("grounds", grounds));
             events.publishEvent(new SettingChanged(setting.name(), before, value, grounds));
         }
     }

@@ -6,8 +6,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.identity.People;
 import org.hito.platform.BadInput;
 import org.hito.platform.NotFound;
@@ -27,14 +27,14 @@ public class CaseHolds {
     private final JdbcClient jdbc;
     private final ObjectProvider<ErasablePeople> known;
     private final People people;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final Clock clock;
 
-    CaseHolds(JdbcClient jdbc, ObjectProvider<ErasablePeople> known, People people, Trail trail, Clock clock) {
+    CaseHolds(JdbcClient jdbc, ObjectProvider<ErasablePeople> known, People people, AuditLog auditLog, Clock clock) {
         this.known = known;
         this.jdbc = jdbc;
         this.people = people;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.clock = clock;
     }
 
@@ -76,7 +76,7 @@ public class CaseHolds {
                 .param(by)
                 .param(Timestamp.from(now))
                 .update();
-        trail.record(TrailEntry.of(AuditStream.SYSTEM, "keeping.hold-set")
+        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "keeping.hold-set")
                 .with("hold", id.toString())
                 .with("person", about == null ? null : about.toString())
                 .with("grounds", said(grounds))
@@ -95,7 +95,7 @@ public class CaseHolds {
             boolean known = all().stream().anyMatch(it -> it.id().equals(id));
             throw known ? StateMoved.slip("problem.hold-lifted") : new NotFound("problem.hold-not-found");
         }
-        trail.record(TrailEntry.of(AuditStream.SYSTEM, "keeping.hold-lifted")
+        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "keeping.hold-lifted")
                 .with("hold", id.toString())
                 .with("grounds", said(grounds))
                 .with("settledAt", now.toString()));

@@ -11,9 +11,9 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.audit.AuditStream;
 import org.hito.audit.EraseValues;
-import org.hito.audit.ErasedWords;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.ErasureTerms;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.audit.record.RecordTypes;
 import org.hito.audit.record.RetentionClass;
 import org.hito.identity.erasure.ErasablePeople.Known;
@@ -129,7 +129,7 @@ public class Erasure {
     private final CaseHolds holds;
     private final ErasureLog log;
     private final JdbcClient jdbc;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final CommunityCalendar calendar;
     private final Clock clock;
     private final ApplicationEventPublisher events;
@@ -143,7 +143,7 @@ public class Erasure {
             CaseHolds holds,
             ErasureLog log,
             JdbcClient jdbc,
-            Trail trail,
+            AuditLog auditLog,
             CommunityCalendar calendar,
             Clock clock,
             ApplicationEventPublisher events,
@@ -155,7 +155,7 @@ public class Erasure {
         this.holds = holds;
         this.log = log;
         this.jdbc = jdbc;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.calendar = calendar;
         this.clock = clock;
         this.events = events;
@@ -185,20 +185,20 @@ public class Erasure {
         Known known = known(kind, id);
         requireNoHold(known);
         Verdict verdict = words.of(known);
-        String mark = ErasedWords.MARK + calendar.today() + ": " + ground.mark() + "]";
-        ErasedWords erased = erased(known, verdict, mark);
-        TrailEntry entry = TrailEntry.of(AuditStream.SYSTEM, "keeping.data-erased")
+        String mark = ErasureTerms.MARK + calendar.today() + ": " + ground.mark() + "]";
+        ErasureTerms erased = erased(known, verdict, mark);
+        AuditEntry entry = AuditEntry.of(AuditStream.SYSTEM, "keeping.data-erased")
                 .with(kind, id.toString())
                 .with("ground", ground.name())
                 .with("acts", verdict.acts());
-        TrailEntry account = ErasureAccount.in(entry, verdict, traces.of(erased), calendar);
+        AuditEntry account = ErasureAccount.in(entry, verdict, traces.of(erased), calendar);
         of(kind).forget(id, verdict.acts() > 0 ? null : mark);
-        trail.record(account);
+        auditLog.record(account);
         values.erase(erased, List.copyOf(types.retainedEvents().keySet()), why(kind, id, ground));
         if (!erased.none()) {
             jdbc.sql("SELECT keeping_erase(?, ?, ?)")
                     .params(
-                            erased.inDatabase(),
+                            erased.postgresRegex(),
                             mark,
                             "^(" + String.join("|", types.retainedTables().keySet()) + ")$")
                     .query((row, n) -> n)
@@ -222,8 +222,8 @@ public class Erasure {
         }
     }
 
-    private static ErasedWords erased(Known known, Verdict verdict, String mark) {
-        return new ErasedWords(verdict.going(), mark).andAccount(known.reached(), known.own());
+    private static ErasureTerms erased(Known known, Verdict verdict, String mark) {
+        return new ErasureTerms(verdict.going(), mark).andAccount(known.reached(), known.own());
     }
 
     private static Map<String, String> why(String kind, UUID id, Ground ground) {

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditEntry;
 import org.hito.identity.erasure.Erasure.Place;
 import org.hito.identity.erasure.TracesOfPerson.Trace;
 import org.hito.identity.erasure.WordsOfPerson.Verdict;
@@ -30,7 +30,7 @@ final class ErasureAccount {
 
     private ErasureAccount() {}
 
-    static TrailEntry in(TrailEntry entry, Verdict verdict, List<Trace> traces, CommunityCalendar calendar) {
+    static AuditEntry in(AuditEntry entry, Verdict verdict, List<Trace> traces, CommunityCalendar calendar) {
         Map<String, Object> gone = counted(traces, false);
         gone.put("aboutPerson", verdict.acts() > 0 ? "keeping.erasure.own" : "keeping.erasure.all");
         Map<String, Object> stays = counted(traces, true);

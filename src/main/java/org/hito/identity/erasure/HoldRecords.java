@@ -11,12 +11,12 @@ import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Row;
 import org.hito.audit.Comparison.Rows;
-import org.hito.audit.ErasedWords;
+import org.hito.audit.ErasureTerms;
 import org.hito.audit.record.PagePath;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Summary;
-import org.hito.audit.record.TrailedRows;
+import org.hito.audit.record.AuditedRows;
 import org.hito.platform.PastMoment;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -32,9 +32,9 @@ class HoldRecords implements RecordDeclaration {
     private static final String ALL = "/retention";
     private static final PagePath ERASURE = new PagePath("/people/{id}/erasure");
 
-    private final TrailedRows rows;
+    private final AuditedRows rows;
 
-    HoldRecords(TrailedRows rows) {
+    HoldRecords(AuditedRows rows) {
         this.rows = rows;
     }
 
@@ -75,7 +75,7 @@ class HoldRecords implements RecordDeclaration {
 
     /** Skips values with erased text, which is gone from both the row and the audit entry. */
     private static @Nullable Object said(String event, @Nullable Object value) {
-        return ErasedWords.areMarkedIn(value) ? UNTOLD : value;
+        return ErasureTerms.areMarkedIn(value) ? UNTOLD : value;
     }
 
     /** All holds link to the same list page. */

@@ -5,7 +5,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import org.hito.audit.EraseValues;
-import org.hito.audit.ErasedWords;
+import org.hito.audit.ErasureTerms;
 import org.hito.audit.record.RecordTypes;
 import org.hito.audit.record.RetentionClass;
 import org.hito.identity.erasure.Erasure.Place;
@@ -40,11 +40,11 @@ class TracesOfPerson {
     }
 
     /** One result per place. */
-    List<Trace> of(ErasedWords words) {
+    List<Trace> of(ErasureTerms words) {
         Map<Place, Trace> found = new EnumMap<>(Place.class);
         values.find(words, List.of()).forEach(it -> add(found, new Trace(place(it.event()), 1, it.at())));
         if (!words.none()) {
-            jdbc.sql("SELECT * FROM keeping_look(?)").param(words.inDatabase()).query(row -> {
+            jdbc.sql("SELECT * FROM keeping_look(?)").param(words.postgresRegex()).query(row -> {
                 String table = row.getString("name");
                 RetentionClass retained = types.retainedTables().get(table);
                 Place place = retained == null

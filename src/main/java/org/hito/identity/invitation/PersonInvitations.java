@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.identity.AccountMail;
 import org.hito.identity.IdentitySettings;
 import org.hito.identity.People;
@@ -46,7 +46,7 @@ public class PersonInvitations {
     private final People people;
     private final ObjectProvider<SeatsToFill> seats;
     private final AccountMail mail;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final IdentitySettings settings;
     private final Clock clock;
 
@@ -58,7 +58,7 @@ public class PersonInvitations {
             People people,
             ObjectProvider<SeatsToFill> seats,
             AccountMail mail,
-            Trail trail,
+            AuditLog auditLog,
             IdentitySettings settings,
             Clock clock) {
         this.table = table;
@@ -68,7 +68,7 @@ public class PersonInvitations {
         this.people = people;
         this.seats = seats;
         this.mail = mail;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.settings = settings;
         this.clock = clock;
     }
@@ -166,7 +166,7 @@ public class PersonInvitations {
         Instant expires = clock.instant().plus(settings.invitationLifetime());
         boolean mailed = mail.leaves() && !byHand;
         table.put(id, token, by.id(), expires, mailed);
-        trail.record(entry(EVENT, person.displayName(), id).with("until", expires.toString()));
+        auditLog.record(entry(EVENT, person.displayName(), id).with("until", expires.toString()));
         String path = "/invitation?token=" + token;
         if (mailed) {
             mail.write(
@@ -186,8 +186,8 @@ public class PersonInvitations {
         return new Sent(id, person.username(), mailed ? null : path, expires);
     }
 
-    static TrailEntry entry(String event, String name, UUID person) {
-        return TrailEntry.of(AuditStream.SYSTEM, event)
+    static AuditEntry entry(String event, String name, UUID person) {
+        return AuditEntry.of(AuditStream.SYSTEM, event)
                 .with("person", person.toString())
                 .with("name", name);
     }

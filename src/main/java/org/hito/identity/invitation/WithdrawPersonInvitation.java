@@ -1,7 +1,7 @@
 package org.hito.identity.invitation;
 
 import java.util.UUID;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.Irreversible;
@@ -34,7 +34,7 @@ public class WithdrawPersonInvitation implements ButtonCommand<PersonId, None> {
     private final PeopleRegister register;
     private final ObjectProvider<SeatsToFill> seats;
     private final People people;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
     WithdrawPersonInvitation(
             PersonInvitations invitations,
@@ -42,13 +42,13 @@ public class WithdrawPersonInvitation implements ButtonCommand<PersonId, None> {
             PeopleRegister register,
             ObjectProvider<SeatsToFill> seats,
             People people,
-            Trail trail) {
+            AuditLog auditLog) {
         this.invitations = invitations;
         this.table = table;
         this.register = register;
         this.seats = seats;
         this.people = people;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     @Override
@@ -65,7 +65,7 @@ public class WithdrawPersonInvitation implements ButtonCommand<PersonId, None> {
         }
         table.withdrawn(person);
         seats.forEach(it -> it.vacate(person));
-        trail.record(PersonInvitations.entry("identity.invitation-withdrawn", invitation.displayName(), person));
+        auditLog.record(PersonInvitations.entry("identity.invitation-withdrawn", invitation.displayName(), person));
         register.change(person, new PeopleRegister.Change(null, null, null, false, null));
         return None.NONE;
     }

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.identity.IdentityCheck;
 import org.hito.identity.IdentityCheckSource;
 import org.hito.identity.NewCredentials;
@@ -46,7 +46,7 @@ public class Passkeys implements SecondFactor, IdentityCheckSource {
     private final People people;
     private final ObjectProvider<SeatsOfPerson> seats;
     private final CurrentActor currentActor;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final NewCredentials credentials;
 
     Passkeys(
@@ -56,7 +56,7 @@ public class Passkeys implements SecondFactor, IdentityCheckSource {
             People people,
             ObjectProvider<SeatsOfPerson> seats,
             CurrentActor currentActor,
-            Trail trail,
+            AuditLog auditLog,
             NewCredentials credentials) {
         this.table = table;
         this.ceremony = ceremony;
@@ -64,7 +64,7 @@ public class Passkeys implements SecondFactor, IdentityCheckSource {
         this.people = people;
         this.seats = seats;
         this.currentActor = currentActor;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.credentials = credentials;
     }
 
@@ -125,7 +125,7 @@ public class Passkeys implements SecondFactor, IdentityCheckSource {
         boolean made = ceremony.made(asked, answer, checked(label), site);
         if (made) {
             currentActor.as(Actor.person(person.id()), () -> {
-                trail.record(entry("identity.passkey-added", person));
+                auditLog.record(entry("identity.passkey-added", person));
                 credentials.announce(person.id(), "identity.passkey.letter", checked(label), PAGE);
                 return person;
             });
@@ -161,7 +161,7 @@ public class Passkeys implements SecondFactor, IdentityCheckSource {
             throw new StateMoved("problem.passkey-last");
         }
         table.remove(me.id(), id);
-        trail.record(entry("identity.passkey-removed", me));
+        auditLog.record(entry("identity.passkey-removed", me));
     }
 
     private void mustBeOffered() {
@@ -178,8 +178,8 @@ public class Passkeys implements SecondFactor, IdentityCheckSource {
         return name;
     }
 
-    static TrailEntry entry(String event, PersonView person) {
-        return TrailEntry.of(AuditStream.SYSTEM, event)
+    static AuditEntry entry(String event, PersonView person) {
+        return AuditEntry.of(AuditStream.SYSTEM, event)
                 .with("person", person.id().toString())
                 .with("name", person.displayName());
     }

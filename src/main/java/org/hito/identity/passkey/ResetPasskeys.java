@@ -1,6 +1,6 @@
 package org.hito.identity.passkey;
 
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.Irreversible;
@@ -29,12 +29,12 @@ public class ResetPasskeys implements ButtonCommand<PersonId, None> {
 
     private final PasskeyTable table;
     private final People people;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    ResetPasskeys(PasskeyTable table, People people, Trail trail) {
+    ResetPasskeys(PasskeyTable table, People people, AuditLog auditLog) {
         this.table = table;
         this.people = people;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     @Override
@@ -50,7 +50,7 @@ public class ResetPasskeys implements ButtonCommand<PersonId, None> {
             throw new StateMoved("problem.passkeys-none");
         }
         table.remove(person.id(), null);
-        trail.record(Passkeys.entry("identity.passkeys-taken", person));
+        auditLog.record(Passkeys.entry("identity.passkeys-taken", person));
         return None.NONE;
     }
 }

@@ -4,8 +4,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.identity.NewCredentials;
 import org.hito.identity.People;
 import org.hito.identity.PeopleByRule;
@@ -37,7 +37,7 @@ public class Arrivals {
     private final Providers providers;
     private final People people;
     private final CurrentActor currentActor;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final ApplicationEventPublisher events;
     private final NewCredentials credentials;
 
@@ -49,7 +49,7 @@ public class Arrivals {
             Providers providers,
             People people,
             CurrentActor currentActor,
-            Trail trail,
+            AuditLog auditLog,
             ApplicationEventPublisher events,
             NewCredentials credentials) {
         this.accounts = accounts;
@@ -59,7 +59,7 @@ public class Arrivals {
         this.providers = providers;
         this.people = people;
         this.currentActor = currentActor;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.events = events;
         this.credentials = credentials;
     }
@@ -112,7 +112,7 @@ public class Arrivals {
 
     private UUID open(ProvenAccount account) {
         PersonView person = byRule.open(account.username(), account.displayName(), account.email());
-        trail.record(TrailEntry.of(AuditStream.SYSTEM, "identity.person-came")
+        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "identity.person-came")
                 .with("person", person.id().toString())
                 .with("name", person.displayName())
                 .with("username", person.username())
@@ -148,7 +148,7 @@ public class Arrivals {
     }
 
     private boolean record(String event, UUID person, String provider) {
-        trail.record(TrailEntry.of(AuditStream.SYSTEM, event)
+        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, event)
                 .with("person", person.toString())
                 .with("provider", providers.name(provider)));
         return true;

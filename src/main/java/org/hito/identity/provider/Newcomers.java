@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.identity.People;
 import org.hito.identity.PeopleByRule;
 import org.hito.identity.PeopleRegister;
@@ -41,7 +41,7 @@ public class Newcomers {
     private final PeopleByRule byRule;
     private final PeopleRegister register;
     private final JoinedAccounts accounts;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final Clock clock;
 
     Newcomers(
@@ -51,7 +51,7 @@ public class Newcomers {
             PeopleByRule byRule,
             PeopleRegister register,
             JoinedAccounts accounts,
-            Trail trail,
+            AuditLog auditLog,
             Clock clock) {
         this.jdbc = jdbc;
         this.providers = providers;
@@ -59,7 +59,7 @@ public class Newcomers {
         this.byRule = byRule;
         this.register = register;
         this.accounts = accounts;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.clock = clock;
     }
 
@@ -127,7 +127,7 @@ public class Newcomers {
                     .param("email", account.email())
                     .param("now", now)
                     .update();
-            trail.record(TrailEntry.of(AuditStream.SYSTEM, "identity.newcomer-turned-away")
+            auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "identity.newcomer-turned-away")
                     .with("provider", providers.name(account.provider())));
         }
     }
@@ -154,7 +154,7 @@ public class Newcomers {
         PersonView person = byRule.open(account.username(), account.displayName(), account.email());
         accounts.add(person.id(), account);
         arrived(account);
-        trail.record(TrailEntry.of(AuditStream.SYSTEM, "identity.newcomer-let-in")
+        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "identity.newcomer-let-in")
                 .with("person", person.id().toString())
                 .with("name", person.displayName())
                 .with("username", person.username())

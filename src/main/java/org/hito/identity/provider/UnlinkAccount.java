@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.Irreversible;
@@ -37,15 +37,15 @@ public class UnlinkAccount implements ButtonCommand<UUID, None>, SubjectLoader<U
     private final Providers providers;
     private final PeopleByRule byRule;
     private final CurrentActor currentActor;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
     UnlinkAccount(
-            JoinedAccounts accounts, Providers providers, PeopleByRule byRule, CurrentActor currentActor, Trail trail) {
+            JoinedAccounts accounts, Providers providers, PeopleByRule byRule, CurrentActor currentActor, AuditLog auditLog) {
         this.accounts = accounts;
         this.providers = providers;
         this.byRule = byRule;
         this.currentActor = currentActor;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     @Override
@@ -77,7 +77,7 @@ public class UnlinkAccount implements ButtonCommand<UUID, None>, SubjectLoader<U
         }
         byRule.follow(person, accounts.roles(id), Map.of());
         accounts.remove(id);
-        trail.record(TrailEntry.of(AuditStream.SYSTEM, "identity.account-left")
+        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "identity.account-left")
                 .with("person", person.toString())
                 .with("provider", providers.name(account.provider())));
         return None.NONE;

@@ -5,7 +5,7 @@ import java.util.UUID;
 import org.hito.annulment.Annullable;
 import org.hito.annulment.Annulments;
 import org.hito.audit.AuditStream;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditEntry;
 import org.hito.document.DocumentView;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeLocks;
@@ -88,7 +88,7 @@ public class DocumentWithdrawal implements Annullable<DocumentView> {
 
     @Override
     public void annul(DocumentView document, String grounds) {
-        TrailEntry entry = TrailEntry.of(AuditStream.initiative(document.initiative()), WITHDRAWN)
+        AuditEntry entry = AuditEntry.of(AuditStream.initiative(document.initiative()), WITHDRAWN)
                 .with(TYPE, document.id().toString());
         annulments.add(TYPE, document.id(), grounds, null, entry);
     }

@@ -6,7 +6,7 @@ import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
-import org.hito.audit.record.TrailedRows;
+import org.hito.audit.record.AuditedRows;
 import org.springframework.stereotype.Component;
 
 /** Declares the withdrawals of files. The reason for one may describe the file, so only the team reads it. */
@@ -15,9 +15,9 @@ class DocumentWithdrawalRecords implements RecordDeclaration {
 
     private static final String DOCUMENT = "document";
 
-    private final TrailedRows trailed;
+    private final AuditedRows trailed;
 
-    DocumentWithdrawalRecords(TrailedRows trailed) {
+    DocumentWithdrawalRecords(AuditedRows trailed) {
         this.trailed = trailed;
     }
 

@@ -5,7 +5,7 @@ import java.net.URI;
 import java.time.Clock;
 import java.util.List;
 import java.util.UUID;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
@@ -53,7 +53,7 @@ public class CreateWebhook implements InputCommand<None, CreateWebhook.WebhookRe
     private final WebhookCipher cipher;
     private final WebhookDispatcher dispatcher;
     private final EventFeed feed;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final TransactionTemplate transaction;
     private final Clock clock;
 
@@ -64,7 +64,7 @@ public class CreateWebhook implements InputCommand<None, CreateWebhook.WebhookRe
             WebhookCipher cipher,
             WebhookDispatcher dispatcher,
             EventFeed feed,
-            Trail trail,
+            AuditLog auditLog,
             TransactionTemplate transaction,
             Clock clock) {
         this.webhooks = webhooks;
@@ -73,7 +73,7 @@ public class CreateWebhook implements InputCommand<None, CreateWebhook.WebhookRe
         this.cipher = cipher;
         this.dispatcher = dispatcher;
         this.feed = feed;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.transaction = transaction;
         this.clock = clock;
     }
@@ -113,7 +113,7 @@ public class CreateWebhook implements InputCommand<None, CreateWebhook.WebhookRe
                     null,
                     null);
             table.add(webhook);
-            trail.record(webhook.auditEntry(WebhookRecords.CREATED)
+            auditLog.record(webhook.auditEntry(WebhookRecords.CREATED)
                     .with("eventTypes", types)
                     .with("format", format.name()));
         });

@@ -1,6 +1,6 @@
 package org.hito.integration.webhook;
 
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.Irreversible;
@@ -23,12 +23,12 @@ public class DeleteWebhook implements ButtonCommand<Webhook, None> {
 
     private final Webhooks webhooks;
     private final WebhookTable table;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    DeleteWebhook(Webhooks webhooks, WebhookTable table, Trail trail) {
+    DeleteWebhook(Webhooks webhooks, WebhookTable table, AuditLog auditLog) {
         this.webhooks = webhooks;
         this.table = table;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     @Override
@@ -39,7 +39,7 @@ public class DeleteWebhook implements ButtonCommand<Webhook, None> {
     @Override
     public None execute(Webhook webhook) {
         table.delete(webhook.id());
-        trail.record(webhook.auditEntry(WebhookRecords.DELETED));
+        auditLog.record(webhook.auditEntry(WebhookRecords.DELETED));
         return None.NONE;
     }
 }

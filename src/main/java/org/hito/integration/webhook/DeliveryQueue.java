@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.integration.event.Event;
 import org.hito.integration.event.EventFeed;
 import org.hito.integration.event.EventTypes;
@@ -28,7 +28,7 @@ class DeliveryQueue {
     private final WebhookDeliveryTable deliveries;
     private final TransactionTemplate transaction;
     private final Clock clock;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
     DeliveryQueue(
             EventFeed feed,
@@ -37,14 +37,14 @@ class DeliveryQueue {
             WebhookDeliveryTable deliveries,
             TransactionTemplate transaction,
             Clock clock,
-            Trail trail) {
+            AuditLog auditLog) {
         this.feed = feed;
         this.messages = messages;
         this.webhooks = webhooks;
         this.deliveries = deliveries;
         this.transaction = transaction;
         this.clock = clock;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     /** Queues the next events of the feed. Webhooks at the same position share one read. */
@@ -107,7 +107,7 @@ class DeliveryQueue {
         } else if (attempt.gone() && !webhook.paused()) {
             LOG.warn("{} is paused, because its receiver answered 410 Gone", webhook);
             webhooks.pauseAsGone(webhook.id());
-            trail.record(webhook.auditEntry(WebhookRecords.GONE));
+            auditLog.record(webhook.auditEntry(WebhookRecords.GONE));
         } else if (retryAfter != null) {
             webhooks.setRetryAfter(webhook.id(), retryAfter);
         }

@@ -9,7 +9,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.ChangeLog;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.command.CommandRoute;
 import org.hito.command.EditField;
 import org.hito.command.InlineEdit;
@@ -49,7 +49,7 @@ public class EditWebhook implements InputCommand<Webhook, EditWebhook.WebhookCha
     private final WebhookDeliveryTable deliveries;
     private final WebhookInput fields;
     private final WebhookCipher cipher;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
     EditWebhook(
             Webhooks webhooks,
@@ -57,13 +57,13 @@ public class EditWebhook implements InputCommand<Webhook, EditWebhook.WebhookCha
             WebhookDeliveryTable deliveries,
             WebhookInput fields,
             WebhookCipher cipher,
-            Trail trail) {
+            AuditLog auditLog) {
         this.webhooks = webhooks;
         this.table = table;
         this.deliveries = deliveries;
         this.fields = fields;
         this.cipher = cipher;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     /** The types that the form shows as selected. None means all. */
@@ -112,7 +112,7 @@ public class EditWebhook implements InputCommand<Webhook, EditWebhook.WebhookCha
         table.setNameAndTypes(id, name == null ? URI.create(origin).getHost() : name, types);
         Webhook after = table.find(id).orElseThrow();
         if (moved || !after.name().equals(before.name()) || !Set.copyOf(types).equals(Set.copyOf(before.types()))) {
-            trail.record(after.auditEntry(WebhookRecords.CHANGED)
+            auditLog.record(after.auditEntry(WebhookRecords.CHANGED)
                     .with("previousAddress", moved ? before.origin() : null)
                     .changed("name", before.name(), after.name())
                     .changed("eventTypes", before.types(), types));

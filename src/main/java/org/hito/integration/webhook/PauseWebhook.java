@@ -1,6 +1,6 @@
 package org.hito.integration.webhook;
 
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.None;
@@ -18,12 +18,12 @@ public class PauseWebhook implements ButtonCommand<Webhook, None> {
 
     private final Webhooks webhooks;
     private final WebhookTable table;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    PauseWebhook(Webhooks webhooks, WebhookTable table, Trail trail) {
+    PauseWebhook(Webhooks webhooks, WebhookTable table, AuditLog auditLog) {
         this.webhooks = webhooks;
         this.table = table;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     @Override
@@ -34,7 +34,7 @@ public class PauseWebhook implements ButtonCommand<Webhook, None> {
     @Override
     public None execute(Webhook webhook) {
         table.setPaused(webhook.id(), true);
-        trail.record(webhook.auditEntry(WebhookRecords.PAUSED));
+        auditLog.record(webhook.auditEntry(WebhookRecords.PAUSED));
         return None.NONE;
     }
 }

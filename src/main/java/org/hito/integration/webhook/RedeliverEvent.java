@@ -1,7 +1,7 @@
 package org.hito.integration.webhook;
 
 import java.util.UUID;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.SubjectLoader;
@@ -24,12 +24,12 @@ public class RedeliverEvent
 
     private final Webhooks webhooks;
     private final WebhookDeliveryTable deliveries;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    RedeliverEvent(Webhooks webhooks, WebhookDeliveryTable deliveries, Trail trail) {
+    RedeliverEvent(Webhooks webhooks, WebhookDeliveryTable deliveries, AuditLog auditLog) {
         this.webhooks = webhooks;
         this.deliveries = deliveries;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     @Override
@@ -52,7 +52,7 @@ public class RedeliverEvent
         WebhookDelivery delivery = deliveries
                 .restart(subject.webhook().id(), subject.delivery())
                 .orElseThrow(() -> new NotFound(NOT_FOUND));
-        trail.record(subject.webhook().auditEntry(WebhookRecords.REDELIVERED).with("count", 1));
+        auditLog.record(subject.webhook().auditEntry(WebhookRecords.REDELIVERED).with("count", 1));
         return delivery;
     }
 }

@@ -1,6 +1,6 @@
 package org.hito.integration.webhook;
 
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.None;
@@ -17,12 +17,12 @@ public class RedeliverFailedEvents implements ButtonCommand<Webhook, None> {
 
     private final Webhooks webhooks;
     private final WebhookDeliveryTable deliveries;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    RedeliverFailedEvents(Webhooks webhooks, WebhookDeliveryTable deliveries, Trail trail) {
+    RedeliverFailedEvents(Webhooks webhooks, WebhookDeliveryTable deliveries, AuditLog auditLog) {
         this.webhooks = webhooks;
         this.deliveries = deliveries;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     @Override
@@ -33,7 +33,7 @@ public class RedeliverFailedEvents implements ButtonCommand<Webhook, None> {
     @Override
     public None execute(Webhook webhook) {
         int count = deliveries.restartFailed(webhook.id());
-        trail.record(webhook.auditEntry(WebhookRecords.REDELIVERED).with("count", count));
+        auditLog.record(webhook.auditEntry(WebhookRecords.REDELIVERED).with("count", count));
         return None.NONE;
     }
 }

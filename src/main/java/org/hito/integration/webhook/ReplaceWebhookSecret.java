@@ -1,6 +1,6 @@
 package org.hito.integration.webhook;
 
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.Irreversible;
@@ -18,13 +18,13 @@ public class ReplaceWebhookSecret implements ButtonCommand<Webhook, WebhookSecre
 
     private final Webhooks webhooks;
     private final WebhookTable table;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final WebhookCipher cipher;
 
-    ReplaceWebhookSecret(Webhooks webhooks, WebhookTable table, Trail trail, WebhookCipher cipher) {
+    ReplaceWebhookSecret(Webhooks webhooks, WebhookTable table, AuditLog auditLog, WebhookCipher cipher) {
         this.webhooks = webhooks;
         this.table = table;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.cipher = cipher;
     }
 
@@ -37,7 +37,7 @@ public class ReplaceWebhookSecret implements ButtonCommand<Webhook, WebhookSecre
     public WebhookSecret execute(Webhook webhook) {
         WebhookSecret secret = WebhookSecret.generate(webhook.id());
         table.setSecret(webhook.id(), cipher.encrypt(webhook.id(), secret.secret()));
-        trail.record(webhook.auditEntry(WebhookRecords.SECRET_REPLACED));
+        auditLog.record(webhook.auditEntry(WebhookRecords.SECRET_REPLACED));
         return secret;
     }
 }

@@ -1,6 +1,6 @@
 package org.hito.integration.webhook;
 
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.None;
@@ -19,13 +19,13 @@ public class ResumeWebhook implements ButtonCommand<Webhook, None> {
     private final Webhooks webhooks;
     private final WebhookTable table;
     private final WebhookDeliveryTable deliveries;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    ResumeWebhook(Webhooks webhooks, WebhookTable table, WebhookDeliveryTable deliveries, Trail trail) {
+    ResumeWebhook(Webhooks webhooks, WebhookTable table, WebhookDeliveryTable deliveries, AuditLog auditLog) {
         this.webhooks = webhooks;
         this.table = table;
         this.deliveries = deliveries;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     @Override
@@ -38,7 +38,7 @@ public class ResumeWebhook implements ButtonCommand<Webhook, None> {
         table.setPaused(webhook.id(), false);
         // Otherwise the pause would use up the time for retries.
         deliveries.restartFailed(webhook.id());
-        trail.record(webhook.auditEntry(WebhookRecords.RESUMED));
+        auditLog.record(webhook.auditEntry(WebhookRecords.RESUMED));
         return None.NONE;
     }
 }

@@ -1,7 +1,7 @@
 package org.hito.integration.webhook;
 
 import org.hito.audit.MessageHold;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.Redirect;
@@ -24,7 +24,7 @@ public class SendTestEvent implements ButtonCommand<Webhook, WebhookDelivery> {
     private final WebhookMessages messages;
     private final WebhookClient client;
     private final DeliveryQueue queue;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final TransactionTemplate transaction;
     private final MessageHold hold;
     private final WebhookCipher cipher;
@@ -34,7 +34,7 @@ public class SendTestEvent implements ButtonCommand<Webhook, WebhookDelivery> {
             WebhookMessages messages,
             WebhookClient client,
             DeliveryQueue queue,
-            Trail trail,
+            AuditLog auditLog,
             TransactionTemplate transaction,
             MessageHold hold,
             WebhookCipher cipher) {
@@ -42,7 +42,7 @@ public class SendTestEvent implements ButtonCommand<Webhook, WebhookDelivery> {
         this.messages = messages;
         this.client = client;
         this.queue = queue;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.transaction = transaction;
         this.hold = hold;
         this.cipher = cipher;
@@ -61,7 +61,7 @@ public class SendTestEvent implements ButtonCommand<Webhook, WebhookDelivery> {
         Attempt attempt = client.post(webhook, message.id(), message.body());
         return transaction.execute(status -> {
             WebhookDelivery delivery = queue.recordTest(webhooks.lock(Target.of(webhook.id())), message, attempt);
-            trail.record(webhook.auditEntry(WebhookRecords.TESTED));
+            auditLog.record(webhook.auditEntry(WebhookRecords.TESTED));
             return delivery;
         });
     }

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,8 +43,8 @@ public record Webhook(
         return "/webhooks/" + id;
     }
 
-    TrailEntry auditEntry(String event) {
-        return TrailEntry.of(AuditStream.SYSTEM, event)
+    AuditEntry auditEntry(String event) {
+        return AuditEntry.of(AuditStream.SYSTEM, event)
                 .with("webhook", id.toString())
                 .with("address", origin);
     }

@@ -40,12 +40,12 @@ class RecordedEvaluations {
 
     /** The newest first. Entries whose inputs were erased are left out. */
     List<Recorded> latest(List<String> decisions) {
-        List<History.Place> places = jdbc.sql(LATEST)
+        List<History.EntryRef> places = jdbc.sql(LATEST)
                 .param("decisions", decisions.toArray(String[]::new))
                 .param("limit", MAX_PER_TABLE)
-                .query(Rows.of(History.Place.class))
+                .query(Rows.of(History.EntryRef.class))
                 .list();
-        Map<History.Place, HistoryEntry> entries = history.at(places);
+        Map<History.EntryRef, HistoryEntry> entries = history.at(places);
         return places.stream()
                 .map(entries::get)
                 .map(it -> new Recorded(String.valueOf(it.reference()).replaceFirst(":.*", ""), it, inputs(it)))

@@ -2,7 +2,7 @@ package org.hito.modelling.migration;
 
 import java.util.List;
 import org.hito.audit.AuditStream;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditEntry;
 import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
@@ -18,8 +18,8 @@ class MigrationEvents implements RecordDeclaration {
     static final String BULK_REHEARSED = "model.migration-rehearsed";
     static final String BULK_STARTED = "model.migration-started";
 
-    static TrailEntry entry(AuditStream stream, String event, ModelRelease release) {
-        return TrailEntry.of(stream, event)
+    static AuditEntry entry(AuditStream stream, String event, ModelRelease release) {
+        return AuditEntry.of(stream, event)
                 .with("release", release.id().toString())
                 .with("number", release.number());
     }

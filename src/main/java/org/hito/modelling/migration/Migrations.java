@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ModelReleases;
 import org.hito.modelling.release.ReleaseStatus;
@@ -32,7 +32,7 @@ class Migrations {
     private final InitiativeMigrator migrator;
     private final ModelReleases releases;
     private final Deployments deployments;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final TransactionTemplate transaction;
     private final MessageSource messages;
 
@@ -40,13 +40,13 @@ class Migrations {
             InitiativeMigrator migrator,
             ModelReleases releases,
             Deployments deployments,
-            Trail trail,
+            AuditLog auditLog,
             TransactionTemplate transaction,
             MessageSource messages) {
         this.migrator = migrator;
         this.releases = releases;
         this.deployments = deployments;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.transaction = transaction;
         this.messages = messages;
     }
@@ -63,7 +63,7 @@ class Migrations {
                 return blocked(obstacle);
             }
         }));
-        transaction.executeWithoutResult(status -> trail.record(MigrationEvents.entry(
+        transaction.executeWithoutResult(status -> auditLog.record(MigrationEvents.entry(
                 AuditStream.initiative(initiative), MigrationEvents.REHEARSED, releases.get(release))));
         return report;
     }
@@ -80,7 +80,7 @@ class Migrations {
         if (fingerprint != null && !fingerprint.equals(report.fingerprint())) {
             throw StateMoved.slip("problem.migration.changed");
         }
-        trail.record(MigrationEvents.entry(AuditStream.initiative(initiative), MigrationEvents.MIGRATED, target)
+        auditLog.record(MigrationEvents.entry(AuditStream.initiative(initiative), MigrationEvents.MIGRATED, target)
                 .with("grounds", grounds)
                 .with("skippedSteps", report.skippedSteps()));
         return report;

@@ -3,7 +3,7 @@ package org.hito.modelling.migration;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.identity.People;
@@ -28,14 +28,14 @@ public class RehearseBulkMigration implements ButtonCommand<ModelRelease, BulkPr
     private final OutdatedWork outdated;
     private final ModelReleases releases;
     private final People people;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    RehearseBulkMigration(BulkQueue queue, OutdatedWork outdated, ModelReleases releases, People people, Trail trail) {
+    RehearseBulkMigration(BulkQueue queue, OutdatedWork outdated, ModelReleases releases, People people, AuditLog auditLog) {
         this.queue = queue;
         this.outdated = outdated;
         this.releases = releases;
         this.people = people;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     @Override
@@ -57,7 +57,7 @@ public class RehearseBulkMigration implements ButtonCommand<ModelRelease, BulkPr
                 initiatives,
                 people.current().id(),
                 LocaleContextHolder.getLocale());
-        trail.record(MigrationEvents.entry(AuditStream.SYSTEM, MigrationEvents.BULK_REHEARSED, source)
+        auditLog.record(MigrationEvents.entry(AuditStream.SYSTEM, MigrationEvents.BULK_REHEARSED, source)
                 .with("count", initiatives.size()));
         return queue.progress(source.id());
     }

@@ -3,7 +3,7 @@ package org.hito.modelling.migration;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.media.Schema.RequiredMode;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
@@ -36,13 +36,13 @@ public class StartBulkMigration
     private final BulkQueue queue;
     private final ModelReleases releases;
     private final People people;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    StartBulkMigration(BulkQueue queue, ModelReleases releases, People people, Trail trail) {
+    StartBulkMigration(BulkQueue queue, ModelReleases releases, People people, AuditLog auditLog) {
         this.queue = queue;
         this.releases = releases;
         this.people = people;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     @Override
@@ -70,7 +70,7 @@ public class StartBulkMigration
         if (count == 0) {
             throw StateMoved.slip("problem.migration.not-active");
         }
-        trail.record(MigrationEvents.entry(AuditStream.SYSTEM, MigrationEvents.BULK_STARTED, source)
+        auditLog.record(MigrationEvents.entry(AuditStream.SYSTEM, MigrationEvents.BULK_STARTED, source)
                 .with("count", count)
                 .with("grounds", grounds));
         return queue.progress(source.id());

@@ -2,7 +2,7 @@ package org.hito.modelling.release;
 
 import java.util.Set;
 import java.util.SortedMap;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.workflow.engine.Deployments;
 import org.hito.workflow.engine.ModelsDeployed;
 import org.springframework.context.event.EventListener;
@@ -18,13 +18,13 @@ class DeploymentRecorder {
     private final Deployments deployments;
     private final ModelReleases releases;
     private final ReleaseTable table;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    DeploymentRecorder(Deployments deployments, ModelReleases releases, ReleaseTable table, Trail trail) {
+    DeploymentRecorder(Deployments deployments, ModelReleases releases, ReleaseTable table, AuditLog auditLog) {
         this.deployments = deployments;
         this.releases = releases;
         this.table = table;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     @EventListener(ModelsDeployed.class)
@@ -34,7 +34,7 @@ class DeploymentRecorder {
             if (!known.contains(deployment.id())) {
                 ModelRelease release = releaseOf(deployment);
                 table.addDeployment(deployment.id(), release.id());
-                trail.record(
+                auditLog.record(
                         ReleaseRecords.entry(ReleaseRecords.DEPLOYED, release).with("deployment", deployment.id()));
             }
         }

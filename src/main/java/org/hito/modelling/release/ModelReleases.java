@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.identity.People;
@@ -47,14 +47,14 @@ public class ModelReleases implements SubjectLoader<ModelRelease> {
     private final Deployments deployments;
     private final ModelChecks checks;
     private final People people;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    ModelReleases(ReleaseTable table, Deployments deployments, ModelChecks checks, People people, Trail trail) {
+    ModelReleases(ReleaseTable table, Deployments deployments, ModelChecks checks, People people, AuditLog auditLog) {
         this.table = table;
         this.deployments = deployments;
         this.checks = checks;
         this.people = people;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     /** For administrators and auditors; the newest first. */
@@ -183,7 +183,7 @@ public class ModelReleases implements SubjectLoader<ModelRelease> {
         SortedMap<String, byte[]> own = ReleaseFiles.withoutShipped(files, table.files(base));
         ReleaseFiles.requireWithinLimits(own);
         ModelRelease draft = table.addDraft(description.strip(), base, own);
-        trail.record(ReleaseRecords.entry(ReleaseStatus.DRAFT.event(), draft));
+        auditLog.record(ReleaseRecords.entry(ReleaseStatus.DRAFT.event(), draft));
         return draft;
     }
 
@@ -211,7 +211,7 @@ public class ModelReleases implements SubjectLoader<ModelRelease> {
         ModelRelease edited = draft.edited(ReleaseFiles.hash(after));
         table.replaceFiles(id, names, after);
         table.update(edited);
-        trail.record(
+        auditLog.record(
                 ReleaseRecords.entry(ReleaseRecords.EDITED, edited).with("changedFiles", String.join(", ", names)));
         return edited;
     }
@@ -236,7 +236,7 @@ public class ModelReleases implements SubjectLoader<ModelRelease> {
 
     private ModelRelease store(ModelRelease release, String event) {
         table.update(release);
-        trail.record(ReleaseRecords.entry(event, release));
+        auditLog.record(ReleaseRecords.entry(event, release));
         return release;
     }
 }

@@ -8,10 +8,10 @@ import java.util.stream.Stream;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditEntry;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
-import org.hito.audit.record.TrailedRows;
+import org.hito.audit.record.AuditedRows;
 import org.springframework.stereotype.Component;
 
 /** Declares releases, their audit entries and their tamper comparisons. */
@@ -48,15 +48,15 @@ class ReleaseRecords implements RecordDeclaration {
             FROM modelling_release r
             """;
 
-    private final TrailedRows rows;
+    private final AuditedRows rows;
 
-    ReleaseRecords(TrailedRows rows) {
+    ReleaseRecords(AuditedRows rows) {
         this.rows = rows;
     }
 
     /** Every entry logs the whole row, so that the latest one can be compared with it. */
-    static TrailEntry entry(String event, ModelRelease release) {
-        return TrailEntry.of(AuditStream.SYSTEM, event)
+    static AuditEntry entry(String event, ModelRelease release) {
+        return AuditEntry.of(AuditStream.SYSTEM, event)
                 .with(RELEASE, release.id().toString())
                 .with("number", release.number())
                 .with("description", release.description())

@@ -11,16 +11,16 @@ import org.hito.audit.Comparison.Reading;
 import org.hito.audit.record.PageFiles;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
-import org.hito.audit.record.TrailedRows;
+import org.hito.audit.record.AuditedRows;
 import org.springframework.stereotype.Component;
 
 /** Declares the cooperation agreement and its signatures. A signature never changes, not even in a merge. */
 @Component
 class AgreementRecords implements RecordDeclaration {
 
-    private final TrailedRows rows;
+    private final AuditedRows rows;
 
-    AgreementRecords(TrailedRows rows) {
+    AgreementRecords(AuditedRows rows) {
         this.rows = rows;
     }
 

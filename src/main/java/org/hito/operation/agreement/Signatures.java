@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.identity.People;
 import org.hito.platform.StateMoved;
 import org.springframework.stereotype.Component;
@@ -19,14 +19,14 @@ class Signatures {
     private final Agreements agreements;
     private final Members members;
     private final People people;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final Clock clock;
 
-    Signatures(Agreements agreements, Members members, People people, Trail trail, Clock clock) {
+    Signatures(Agreements agreements, Members members, People people, AuditLog auditLog, Clock clock) {
         this.agreements = agreements;
         this.members = members;
         this.people = people;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.clock = clock;
     }
 
@@ -51,7 +51,7 @@ class Signatures {
                 evidence,
                 people.current().id(),
                 clock.instant()));
-        trail.record(TrailEntry.of(AuditStream.initiative(initiative), "operation.agreement-signed")
+        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "operation.agreement-signed")
                 .with("version", text.version())
                 .with("organisation", organisation.toString())
                 .with("name", members.name(Map.of(), organisation))

@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.ChangeLog;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.command.ApiView;
 import org.hito.command.CommandRoute;
 import org.hito.command.Edit;
@@ -41,7 +41,7 @@ public class WriteAgreement
     private final TeamAccess team;
     private final People people;
     private final TellSigners signers;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final MessageSource messages;
     private final JsonMapper json;
     private final Clock clock;
@@ -52,7 +52,7 @@ public class WriteAgreement
             TeamAccess team,
             People people,
             TellSigners signers,
-            Trail trail,
+            AuditLog auditLog,
             MessageSource messages,
             JsonMapper json,
             Clock clock,
@@ -61,7 +61,7 @@ public class WriteAgreement
         this.team = team;
         this.people = people;
         this.signers = signers;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.messages = messages;
         this.json = json;
         this.clock = clock;
@@ -106,7 +106,7 @@ public class WriteAgreement
         }
         int version = before.map(Agreement::version).orElse(0) + 1;
         agreements.add(new Agreement(initiative, version, text, people.current().id(), clock.instant()));
-        trail.record(TrailEntry.of(AuditStream.initiative(initiative), "operation.agreement-written")
+        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "operation.agreement-written")
                 .with("version", version)
                 .with("text", text)
                 .reference(input.form().reference()));

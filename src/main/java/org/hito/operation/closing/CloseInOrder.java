@@ -5,8 +5,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.council.round.RoundsOfInitiative;
 import org.hito.initiative.InitiativeClosed;
 import org.hito.initiative.InitiativeEndedInOrder;
@@ -31,7 +31,7 @@ public class CloseInOrder {
     private final SettledThings settled;
     private final RoundsOfInitiative rounds;
     private final Initiatives initiatives;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final ApplicationEventPublisher events;
     private final Clock clock;
 
@@ -40,14 +40,14 @@ public class CloseInOrder {
             SettledThings settled,
             RoundsOfInitiative rounds,
             Initiatives initiatives,
-            Trail trail,
+            AuditLog auditLog,
             ApplicationEventPublisher events,
             Clock clock) {
         this.work = work;
         this.settled = settled;
         this.rounds = rounds;
         this.initiatives = initiatives;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.events = events;
         this.clock = clock;
     }
@@ -70,7 +70,7 @@ public class CloseInOrder {
             it.withdraw(now);
             return it;
         });
-        trail.record(TrailEntry.of(AuditStream.initiative(initiative), "operation.closed-in-order")
+        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "operation.closed-in-order")
                 .with("farewell", farewell)
                 .with("closedAt", now.toString()));
         events.publishEvent(new InitiativeEndedInOrder(initiative));

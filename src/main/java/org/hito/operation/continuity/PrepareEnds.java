@@ -6,8 +6,8 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.TeamRole;
@@ -33,7 +33,7 @@ public class PrepareEnds {
     private final Backings backings;
     private final BackingTable table;
     private final ComingEnds coming;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final CurrentActor currentActor;
     private final Clock clock;
 
@@ -42,14 +42,14 @@ public class PrepareEnds {
             Backings backings,
             BackingTable table,
             ComingEnds coming,
-            Trail trail,
+            AuditLog auditLog,
             CurrentActor currentActor,
             Clock clock) {
         this.access = access;
         this.backings = backings;
         this.table = table;
         this.coming = coming;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.currentActor = currentActor;
         this.clock = clock;
     }
@@ -71,7 +71,7 @@ public class PrepareEnds {
     Backing add(UUID initiative, Kind kind, String name, LocalDate ends) {
         Backing added = new Backing(UUID.randomUUID(), initiative, kind, name, ends, null, null);
         table.keep(added, currentActor.person());
-        trail.record(entry(added, "operation.backing-added"));
+        auditLog.record(entry(added, "operation.backing-added"));
         coming.noted(added);
         return added;
     }
@@ -94,12 +94,12 @@ public class PrepareEnds {
     private Backing keep(Backing backing, String how) {
         Backing prepared = backing.prepared(how, clock.instant());
         table.keep(prepared, currentActor.person());
-        trail.record(entry(prepared, "operation.backing-prepared").with("prepared", how));
+        auditLog.record(entry(prepared, "operation.backing-prepared").with("prepared", how));
         return prepared;
     }
 
-    private static TrailEntry entry(Backing it, String event) {
-        return TrailEntry.of(AuditStream.initiative(it.initiative()), event)
+    private static AuditEntry entry(Backing it, String event) {
+        return AuditEntry.of(AuditStream.initiative(it.initiative()), event)
                 .with("name", it.name())
                 .with("date", it.ends().toString());
     }

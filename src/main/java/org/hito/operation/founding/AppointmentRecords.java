@@ -9,7 +9,7 @@ import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
-import org.hito.audit.record.TrailedRows;
+import org.hito.audit.record.AuditedRows;
 import org.springframework.stereotype.Component;
 
 /** Declares the founding of the operation: its director, advisers and working groups. */
@@ -22,9 +22,9 @@ class AppointmentRecords implements RecordDeclaration {
 
     private static final String PLACED_ANEW = "initiative.standing-corrected";
 
-    private final TrailedRows rows;
+    private final AuditedRows rows;
 
-    AppointmentRecords(TrailedRows rows) {
+    AppointmentRecords(AuditedRows rows) {
         this.rows = rows;
     }
 

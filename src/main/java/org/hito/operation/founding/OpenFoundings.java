@@ -5,8 +5,8 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.initiative.DirectionKind;
 import org.hito.initiative.DirectionPassed;
 import org.hito.initiative.Initiative;
@@ -32,7 +32,7 @@ public class OpenFoundings {
     private final Initiatives initiatives;
     private final InboxTasks tasks;
     private final Processes processes;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final Clock clock;
 
     OpenFoundings(
@@ -41,14 +41,14 @@ public class OpenFoundings {
             Initiatives initiatives,
             InboxTasks tasks,
             Processes processes,
-            Trail trail,
+            AuditLog auditLog,
             Clock clock) {
         this.foundings = foundings;
         this.soFar = soFar;
         this.initiatives = initiatives;
         this.tasks = tasks;
         this.processes = processes;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.clock = clock;
     }
 
@@ -119,13 +119,13 @@ public class OpenFoundings {
     }
 
     /** @param event the audit entry that says what was founded */
-    void done(Founding founding, TrailEntry event) {
+    void done(Founding founding, AuditEntry event) {
         Instant now = clock.instant();
         foundings.done(founding.id(), now);
-        trail.record(event.with("founded", founding.thing().name()).with("foundedAt", now.toString()));
+        auditLog.record(event.with("founded", founding.thing().name()).with("foundedAt", now.toString()));
     }
 
-    static TrailEntry entry(Founding founding, String event) {
-        return TrailEntry.of(AuditStream.initiative(founding.initiative()), event);
+    static AuditEntry entry(Founding founding, String event) {
+        return AuditEntry.of(AuditStream.initiative(founding.initiative()), event);
     }
 }

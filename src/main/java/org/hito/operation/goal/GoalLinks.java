@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.TeamAccess;
 import org.hito.operation.plan.ActionsContinued;
@@ -31,7 +31,7 @@ public class GoalLinks {
     private final Goals goals;
     private final TeamAccess team;
     private final InitiativeAccess access;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
     GoalLinks(
             JdbcClient jdbc,
@@ -39,13 +39,13 @@ public class GoalLinks {
             Goals goals,
             TeamAccess team,
             InitiativeAccess access,
-            Trail trail) {
+            AuditLog auditLog) {
         this.jdbc = jdbc;
         this.subjects = subjects;
         this.goals = goals;
         this.team = team;
         this.access = access;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     public List<Goal> of(UUID subject) {
@@ -104,7 +104,7 @@ public class GoalLinks {
                 .query(UUID.class)
                 .single();
         String event = active ? GoalRecords.LINKED : GoalRecords.UNLINKED;
-        trail.record(GoalRecords.LINKS.entry(event, new GoalLink(id, subject, goal, active)));
+        auditLog.record(GoalRecords.LINKS.entry(event, new GoalLink(id, subject, goal, active)));
     }
 
     /** An action inherits the active goals of the one that it continues. */

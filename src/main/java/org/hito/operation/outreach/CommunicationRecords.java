@@ -13,7 +13,7 @@ import org.hito.audit.record.PageFiles;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
-import org.hito.audit.record.TrailedRows;
+import org.hito.audit.record.AuditedRows;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.CommunityCalendar;
 import org.hito.register.Register;
@@ -56,9 +56,9 @@ class CommunicationRecords implements RecordDeclaration {
 
     private static final List<String> LATER = List.of("means", "documents", "recordedAt");
 
-    private final TrailedRows rows;
+    private final AuditedRows rows;
 
-    CommunicationRecords(TrailedRows rows) {
+    CommunicationRecords(AuditedRows rows) {
         this.rows = rows;
     }
 

@@ -3,7 +3,7 @@ package org.hito.operation.outreach;
 import java.time.Clock;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditEntry;
 import org.hito.command.CommandRoute;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
@@ -121,7 +121,7 @@ public class RecordCommunication extends AddRecord<Initiative, Communication> im
 
     /** The entry is written by hand, because its released field {@code id} is a reserved name. */
     @Override
-    protected TrailEntry entry(Communication made, FormInput input) {
+    protected AuditEntry entry(Communication made, FormInput input) {
         return super.entry(made, input)
                 .with("id", made.id().toString())
                 .with("audience", made.audience().name())

@@ -4,8 +4,8 @@ import java.time.Clock;
 import java.util.List;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.command.CommandRoute;
 import org.hito.command.Redirect;
 import org.hito.form.FieldError;
@@ -39,7 +39,7 @@ public class RecordRepresentation implements FormCommand<Initiative, Representat
     private final Representations representations;
     private final TeamAccess team;
     private final People people;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final CommunityCalendar calendar;
     private final Clock clock;
 
@@ -47,13 +47,13 @@ public class RecordRepresentation implements FormCommand<Initiative, Representat
             Representations representations,
             TeamAccess team,
             People people,
-            Trail trail,
+            AuditLog auditLog,
             CommunityCalendar calendar,
             Clock clock) {
         this.representations = representations;
         this.team = team;
         this.people = people;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.calendar = calendar;
         this.clock = clock;
     }
@@ -93,7 +93,7 @@ public class RecordRepresentation implements FormCommand<Initiative, Representat
                 people.current().id(),
                 clock.instant());
         representations.add(now);
-        trail.record(TrailEntry.of(
+        auditLog.record(AuditEntry.of(
                         AuditStream.initiative(initiative),
                         before == null ? "operation.representation-recorded" : "operation.representation-changed")
                 .with("representation", now.id().toString())

@@ -12,7 +12,7 @@ import org.hito.audit.record.PageFiles;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
-import org.hito.audit.record.TrailedRows;
+import org.hito.audit.record.AuditedRows;
 import org.springframework.stereotype.Component;
 
 /** Declares what an initiative advocates before public bodies. Each change adds a version. */
@@ -23,9 +23,9 @@ class RepresentationRecords implements RecordDeclaration {
     private static final String LATEST_FILES =
             FILES + " WHERE version = (SELECT max(version) FROM operation_representation WHERE id = r.id)";
 
-    private final TrailedRows rows;
+    private final AuditedRows rows;
 
-    RepresentationRecords(TrailedRows rows) {
+    RepresentationRecords(AuditedRows rows) {
         this.rows = rows;
     }
 

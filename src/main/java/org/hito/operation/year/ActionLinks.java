@@ -5,7 +5,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.identity.SecretToken;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.plan.YearActions;
@@ -40,7 +40,7 @@ public class ActionLinks {
     private final YearActions actions;
     private final JdbcClient jdbc;
     private final CurrentActor currentActor;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final Clock clock;
     private final ActionAccess access;
 
@@ -50,7 +50,7 @@ public class ActionLinks {
             YearActions actions,
             JdbcClient jdbc,
             CurrentActor currentActor,
-            Trail trail,
+            AuditLog auditLog,
             Clock clock,
             ActionAccess access) {
         this.tell = tell;
@@ -58,7 +58,7 @@ public class ActionLinks {
         this.actions = actions;
         this.jdbc = jdbc;
         this.currentActor = currentActor;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.clock = clock;
         this.access = access;
     }
@@ -133,7 +133,7 @@ public class ActionLinks {
 
     private void record(PlannedAction subject, String event) {
         YearAction action = subject.action();
-        trail.record(YearTrail.of(subject.year(), event)
+        auditLog.record(YearTrail.of(subject.year(), event)
                 .with("action", action.name())
                 .with("owner", action.owner()));
     }

@@ -12,9 +12,9 @@ import java.util.stream.Stream;
 import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Reading;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditEntry;
 import org.hito.audit.record.RecordedBaselines;
-import org.hito.audit.record.TrailedRows;
+import org.hito.audit.record.AuditedRows;
 import org.hito.operation.plan.YearAction;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -76,17 +76,17 @@ class ActionLog {
                             .map(it -> it.column() + " AS \"" + it.name() + "\"")
                             .collect(Collectors.joining(", ")));
 
-    private final TrailedRows rows;
+    private final AuditedRows rows;
     private final RecordedBaselines baselines;
 
-    ActionLog(TrailedRows rows, RecordedBaselines baselines) {
+    ActionLog(AuditedRows rows, RecordedBaselines baselines) {
         this.rows = rows;
         this.baselines = baselines;
     }
 
     /** The entry for an action that is added to a plan, with all its values. */
-    static TrailEntry added(Year year, String event, YearAction action) {
-        TrailEntry entry = about(year, event, action).with(YEAR, year.number());
+    static AuditEntry added(Year year, String event, YearAction action) {
+        AuditEntry entry = about(year, event, action).with(YEAR, year.number());
         for (Field field : FIELDS) {
             entry = entry.with(field.name(), field.value().apply(action));
         }
@@ -94,8 +94,8 @@ class ActionLog {
     }
 
     /** The entry for a change, with the values that differ. */
-    static TrailEntry changed(Year year, String event, YearAction before, YearAction after) {
-        TrailEntry entry = about(year, event, after);
+    static AuditEntry changed(Year year, String event, YearAction before, YearAction after) {
+        AuditEntry entry = about(year, event, after);
         for (Field field : FIELDS) {
             Object value = field.value().apply(after);
             if (!Objects.equals(value, field.value().apply(before))) {
@@ -105,23 +105,23 @@ class ActionLog {
         return entry;
     }
 
-    static TrailEntry about(Year year, String event, YearAction action) {
+    static AuditEntry about(Year year, String event, YearAction action) {
         return YearTrail.of(year, event)
                 .with("action", action.name())
                 .with(ID, action.id().toString());
     }
 
     /** Earlier releases logged neither the id of an action nor all changes of its progress. */
-    List<TrailEntry> baseline() {
+    List<AuditEntry> baseline() {
         return stored().all().stream().map(ActionLog::carriedOver).toList();
     }
 
-    private static TrailEntry carriedOver(Comparison.Row row) {
+    private static AuditEntry carriedOver(Comparison.Row row) {
         Map<String, @Nullable Object> data = new LinkedHashMap<>(row.values());
         data.remove("initiative");
         data.put("action", data.get("actionName"));
         data.put("year", String.valueOf(data.get(YEAR)));
-        return new TrailEntry(row.stream(), CARRIED_OVER, data, null, Map.of());
+        return new AuditEntry(row.stream(), CARRIED_OVER, data, null, Map.of());
     }
 
     /** Before the baseline, an action without an entry is no difference. */

@@ -2,7 +2,7 @@ package org.hito.operation.year;
 
 import java.util.List;
 import java.util.Optional;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.command.CommandRoute;
 import org.hito.form.FieldError;
 import org.hito.form.RowRule;
@@ -37,14 +37,14 @@ public class AddAction implements FormCommand<Initiative, YearAction> {
     private final Years years;
     private final YearActions actions;
     private final CommunityCalendar calendar;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    AddAction(TeamAccess team, Years years, YearActions actions, CommunityCalendar calendar, Trail trail) {
+    AddAction(TeamAccess team, Years years, YearActions actions, CommunityCalendar calendar, AuditLog auditLog) {
         this.team = team;
         this.years = years;
         this.actions = actions;
         this.calendar = calendar;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     @Override
@@ -72,7 +72,7 @@ public class AddAction implements FormCommand<Initiative, YearAction> {
             throw new StateMoved("problem.plan-full", RowRule.MAX_ROWS);
         }
         actions.add(year.id(), position, action);
-        trail.record(ActionLog.added(year, "operation.action-added", action)
+        auditLog.record(ActionLog.added(year, "operation.action-added", action)
                 .with("owner", action.owner())
                 .with("date", action.end().toString())
                 .with("data", input.data())

@@ -6,7 +6,7 @@ import java.time.Month;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Phase;
 import org.hito.platform.CommunityCalendar;
@@ -27,7 +27,7 @@ class BeginYear {
     private final Initiatives initiatives;
     private final Years years;
     private final Processes processes;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final CommunityCalendar calendar;
     private final Clock clock;
 
@@ -35,13 +35,13 @@ class BeginYear {
             Initiatives initiatives,
             Years years,
             Processes processes,
-            Trail trail,
+            AuditLog auditLog,
             CommunityCalendar calendar,
             Clock clock) {
         this.initiatives = initiatives;
         this.years = years;
         this.processes = processes;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.calendar = calendar;
         this.clock = clock;
     }
@@ -73,7 +73,7 @@ class BeginYear {
     }
 
     void begun(Year year) {
-        trail.record(YearTrail.standing(year, "operation.year-begun").with("firstQuarter", year.firstQuarter()));
+        auditLog.record(YearTrail.standing(year, "operation.year-begun").with("firstQuarter", year.firstQuarter()));
         processes.start(
                 YearModel.ID,
                 year.id().toString(),

@@ -2,7 +2,7 @@ package org.hito.operation.year;
 
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.council.round.RoundClosed;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.event.EventListener;
@@ -16,12 +16,12 @@ class CouncilOnYears {
 
     private final Years years;
     private final YearPapers papers;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    CouncilOnYears(Years years, YearPapers papers, Trail trail) {
+    CouncilOnYears(Years years, YearPapers papers, AuditLog auditLog) {
         this.years = years;
         this.papers = papers;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     @EventListener
@@ -32,7 +32,7 @@ class CouncilOnYears {
 
     private void decided(UUID id, RoundClosed event) {
         Year year = years.change(id, it -> it.decided(event.outcome(), remarks(event), event.at()));
-        trail.record(YearTrail.standing(year, "operation.year-decided")
+        auditLog.record(YearTrail.standing(year, "operation.year-decided")
                 .with("outcome", event.outcome().name())
                 .with("item", event.item().toString()));
     }

@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.UUID;
 import org.hito.annulment.batch.ImportItem;
 import org.hito.audit.Amendable;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.plan.YearActions;
 import org.hito.platform.CommunityCalendar;
@@ -46,7 +46,7 @@ public class ImportedPlans {
     private final JdbcClient jdbc;
     private final CommunityCalendar calendar;
     private final Clock clock;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
     ImportedPlans(
             Years years,
@@ -55,14 +55,14 @@ public class ImportedPlans {
             JdbcClient jdbc,
             CommunityCalendar calendar,
             Clock clock,
-            Trail trail) {
+            AuditLog auditLog) {
         this.years = years;
         this.actions = actions;
         this.processes = processes;
         this.jdbc = jdbc;
         this.calendar = calendar;
         this.clock = clock;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     /** Whether the initiative has this year, and not only as an open year that nobody has planned. */
@@ -98,15 +98,15 @@ public class ImportedPlans {
         UUID id = running ? open.id() : UUID.randomUUID();
         if (running) {
             processes.end(YearModel.ID, List.of(id.toString()));
-            trail.record(removed(open));
+            auditLog.record(removed(open));
         }
         save(id, initiative, plan, running);
         Year year = years.get(id);
         actions.plan(id, plan.actions());
-        trail.record(YearTrail.standing(year, YearRecords.IMPORTED)
+        auditLog.record(YearTrail.standing(year, YearRecords.IMPORTED)
                 .with("firstQuarter", year.firstQuarter())
                 .with("decidedBy", plan.approvedBy()));
-        plan.actions().forEach(it -> trail.record(ActionLog.added(year, ActionLog.PLANNED, it)));
+        plan.actions().forEach(it -> auditLog.record(ActionLog.added(year, ActionLog.PLANNED, it)));
         if (running) {
             processes.startAt(
                     FIRST_REPORT, YearModel.ID, id.toString(), Map.of(YearModel.INITIATIVE, initiative.toString()));
@@ -119,7 +119,7 @@ public class ImportedPlans {
         return year.status() == YearStatus.PLANNING && year.goal() == null;
     }
 
-    static TrailEntry removed(Year year) {
+    static AuditEntry removed(Year year) {
         return YearTrail.of(year, YearRecords.REMOVED).with(Amendable.RECORD, String.valueOf(year.number()));
     }
 

@@ -19,7 +19,7 @@ import org.hito.audit.record.PageContent;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Summary;
-import org.hito.audit.record.TrailedRows;
+import org.hito.audit.record.AuditedRows;
 import org.hito.platform.Ids;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -65,11 +65,11 @@ class PaperRecords implements RecordDeclaration {
         }
     }
 
-    private final TrailedRows rows;
+    private final AuditedRows rows;
     private final YearPapers papers;
     private final JdbcClient jdbc;
 
-    PaperRecords(TrailedRows rows, YearPapers papers, JdbcClient jdbc) {
+    PaperRecords(AuditedRows rows, YearPapers papers, JdbcClient jdbc) {
         this.rows = rows;
         this.papers = papers;
         this.jdbc = jdbc;

@@ -1,6 +1,6 @@
 package org.hito.operation.year;
 
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemKind;
 import org.hito.council.round.Recallable;
@@ -12,12 +12,12 @@ class PlanRecall implements Recallable {
 
     private final YearPapers papers;
     private final Years years;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    PlanRecall(YearPapers papers, Years years, Trail trail) {
+    PlanRecall(YearPapers papers, Years years, AuditLog auditLog) {
         this.papers = papers;
         this.years = years;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     @Override
@@ -31,7 +31,7 @@ class PlanRecall implements Recallable {
     @Override
     public void recalled(Item item, String grounds) {
         Year year = years.get(papers.ofItem(item.id()).orElseThrow().year());
-        trail.record(YearTrail.of(year, YearRecords.PLAN_RECALLED)
+        auditLog.record(YearTrail.of(year, YearRecords.PLAN_RECALLED)
                 .with("item", item.id().toString())
                 .with("grounds", grounds));
     }

@@ -12,7 +12,7 @@ import org.hito.annulment.batch.ImportReversal;
 import org.hito.annulment.batch.KeptReason;
 import org.hito.audit.AuditStream;
 import org.hito.audit.History;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.plan.YearActions;
 import org.hito.platform.CommunityCalendar;
@@ -38,7 +38,7 @@ class PlanReversal implements ImportReversal {
     private final JdbcClient jdbc;
     private final CommunityCalendar calendar;
     private final MessageSource texts;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
     PlanReversal(
             Years years,
@@ -50,7 +50,7 @@ class PlanReversal implements ImportReversal {
             JdbcClient jdbc,
             CommunityCalendar calendar,
             MessageSource texts,
-            Trail trail) {
+            AuditLog auditLog) {
         this.years = years;
         this.actions = actions;
         this.beginYear = beginYear;
@@ -60,7 +60,7 @@ class PlanReversal implements ImportReversal {
         this.jdbc = jdbc;
         this.calendar = calendar;
         this.texts = texts;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     @Override
@@ -81,8 +81,8 @@ class PlanReversal implements ImportReversal {
                     || plan.stream().anyMatch(it -> removal.isUsed("operation_action", Set.of(), it.id()))) {
                 kept.put(year.id(), KeptReason.USED);
             } else {
-                plan.forEach(it -> trail.record(ActionLog.about(year, ActionLog.REMOVED, it)));
-                trail.record(ImportedPlans.removed(year).with("grounds", grounds));
+                plan.forEach(it -> auditLog.record(ActionLog.about(year, ActionLog.REMOVED, it)));
+                auditLog.record(ImportedPlans.removed(year).with("grounds", grounds));
                 if (replaced == null) {
                     removal.removeIfUnused("operation_year", PARTS, year.id());
                 } else {

@@ -1,7 +1,7 @@
 package org.hito.operation.year;
 
 import java.util.Optional;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemKind;
 import org.hito.council.round.Recallable;
@@ -13,12 +13,12 @@ class ReportRecall implements Recallable {
 
     private final YearPapers papers;
     private final Years years;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    ReportRecall(YearPapers papers, Years years, Trail trail) {
+    ReportRecall(YearPapers papers, Years years, AuditLog auditLog) {
         this.papers = papers;
         this.years = years;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     @Override
@@ -32,7 +32,7 @@ class ReportRecall implements Recallable {
     @Override
     public void recalled(Item item, String grounds) {
         Year year = years.change(papers.ofItem(item.id()).orElseThrow().year(), Year::reportRecalled);
-        trail.record(YearTrail.of(year, YearRecords.REPORT_RECALLED)
+        auditLog.record(YearTrail.of(year, YearRecords.REPORT_RECALLED)
                 .with("item", item.id().toString())
                 .with("grounds", grounds));
     }

@@ -7,7 +7,7 @@ import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Reading;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
-import org.hito.audit.record.TrailedRows;
+import org.hito.audit.record.AuditedRows;
 import org.springframework.stereotype.Component;
 
 /**
@@ -17,9 +17,9 @@ import org.springframework.stereotype.Component;
 @Component
 class StartingPointRecords implements RecordDeclaration {
 
-    private final TrailedRows rows;
+    private final AuditedRows rows;
 
-    StartingPointRecords(TrailedRows rows) {
+    StartingPointRecords(AuditedRows rows) {
         this.rows = rows;
     }
 

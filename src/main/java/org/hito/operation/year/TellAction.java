@@ -4,7 +4,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
 import org.hito.audit.ChangeLog;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.command.ApiView;
 import org.hito.command.CommandRoute;
 import org.hito.command.EditField;
@@ -58,7 +58,7 @@ public class TellAction
     private final WaitingActions waiting;
     private final WorkingDays calendar;
     private final CommunityCalendar today;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final ActionAccess access;
     private final ProgressRules rules;
     private final ReadYear read;
@@ -71,7 +71,7 @@ public class TellAction
             WaitingActions waiting,
             WorkingDays calendar,
             CommunityCalendar today,
-            Trail trail,
+            AuditLog auditLog,
             ActionAccess access,
             ProgressRules rules,
             ReadYear read,
@@ -82,7 +82,7 @@ public class TellAction
         this.waiting = waiting;
         this.calendar = calendar;
         this.today = today;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.access = access;
         this.rules = rules;
         this.read = read;
@@ -132,7 +132,7 @@ public class TellAction
         List<YearAction> plan = actions.of(year.id());
         for (ActionMove move : moves(plan, ActionAccess.in(plan, id), told)) {
             actions.change(move.after());
-            trail.record(ActionLog.changed(year, "operation.action-moved", move.before(), move.after())
+            auditLog.record(ActionLog.changed(year, "operation.action-moved", move.before(), move.after())
                     .changed(
                             "end",
                             move.before().end().toString(),
@@ -163,7 +163,7 @@ public class TellAction
         start.told(year, action, progress);
         YearAction reported = action.progressed(progress, note).begunBy(today.today());
         actions.change(reported);
-        trail.record(ActionLog.changed(year, event, action, reported)
+        auditLog.record(ActionLog.changed(year, event, action, reported)
                 .with("owner", action.owner())
                 .with("progress", String.valueOf(progress))
                 .with("note", note));

@@ -4,7 +4,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.operation.plan.WaitOrder;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.plan.YearActions;
@@ -18,11 +18,11 @@ import org.springframework.stereotype.Component;
 public class WaitingActions {
 
     private final YearActions actions;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    WaitingActions(YearActions actions, Trail trail) {
+    WaitingActions(YearActions actions, AuditLog auditLog) {
         this.actions = actions;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     /** The action's unfinished predecessors. */
@@ -53,7 +53,7 @@ public class WaitingActions {
         List<YearAction> plan = actions.of(year.id());
         plan.stream()
                 .filter(it -> begun.contains(it.id()) && !awaited(plan, it.id()).isEmpty())
-                .forEach(it -> trail.record(YearTrail.of(year, "operation.action-did-not-wait")
+                .forEach(it -> auditLog.record(YearTrail.of(year, "operation.action-did-not-wait")
                         .with("action", it.name())
                         .with(
                                 "awaited",

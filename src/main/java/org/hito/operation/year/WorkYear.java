@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.operation.plan.ActionsContinued;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.plan.YearActions;
@@ -30,7 +30,7 @@ public class WorkYear {
     private final WaitingActions waiting;
     private final BeginYear beginYear;
     private final CommunityCalendar calendar;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final Clock clock;
     private final ApplicationEventPublisher events;
 
@@ -41,7 +41,7 @@ public class WorkYear {
             WaitingActions waiting,
             BeginYear beginYear,
             CommunityCalendar calendar,
-            Trail trail,
+            AuditLog auditLog,
             Clock clock,
             ApplicationEventPublisher events) {
         this.years = years;
@@ -50,7 +50,7 @@ public class WorkYear {
         this.waiting = waiting;
         this.beginYear = beginYear;
         this.calendar = calendar;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.clock = clock;
         this.events = events;
     }
@@ -71,8 +71,8 @@ public class WorkYear {
                 .map(it -> it.progressed(before.getOrDefault(it.name(), 0), null))
                 .toList();
         actions.plan(id, plan);
-        replaced.forEach(it -> trail.record(ActionLog.about(year, ActionLog.REMOVED, it)));
-        plan.forEach(it -> trail.record(ActionLog.added(year, ActionLog.PLANNED, it)));
+        replaced.forEach(it -> auditLog.record(ActionLog.about(year, ActionLog.REMOVED, it)));
+        plan.forEach(it -> auditLog.record(ActionLog.added(year, ActionLog.PLANNED, it)));
         events.publishEvent(ActionsContinued.match(replaced.isEmpty() ? unfinished : replaced, planned));
     }
 
@@ -81,7 +81,7 @@ public class WorkYear {
     public void setPeriods(UUID id, int periods) {
         if (years.get(id).periods() != periods) {
             Year year = years.change(id, it -> it.withPeriods(periods));
-            trail.record(YearTrail.of(year, YearRecords.PERIODS_CHANGED).with(YearRecords.PERIODS, periods));
+            auditLog.record(YearTrail.of(year, YearRecords.PERIODS_CHANGED).with(YearRecords.PERIODS, periods));
         }
     }
 
@@ -100,7 +100,7 @@ public class WorkYear {
                 YearAction reported =
                         action.progressed(now.percent(), now.note()).begunBy(calendar.today());
                 actions.change(reported);
-                trail.record(ActionLog.changed(year, ActionLog.REPORTED, action, reported)
+                auditLog.record(ActionLog.changed(year, ActionLog.REPORTED, action, reported)
                         .with("progress", String.valueOf(now.percent())));
             }
             if (action.ahead() && now.percent() > 0) {
@@ -115,7 +115,7 @@ public class WorkYear {
     @Transactional(propagation = Propagation.MANDATORY)
     public void close(UUID id) {
         Year year = years.change(id, it -> it.closed(clock.instant()));
-        trail.record(YearTrail.standing(year, "operation.year-closed"));
+        auditLog.record(YearTrail.standing(year, "operation.year-closed"));
         beginYear.execute(year.initiative());
     }
 
@@ -123,7 +123,7 @@ public class WorkYear {
     @Transactional(propagation = Propagation.MANDATORY)
     public Year end(UUID id) {
         Year year = years.change(id, it -> it.closed(clock.instant()));
-        trail.record(YearTrail.standing(year, "operation.year-ended"));
+        auditLog.record(YearTrail.standing(year, "operation.year-ended"));
         return year;
     }
 }

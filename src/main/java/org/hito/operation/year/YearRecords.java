@@ -24,7 +24,7 @@ import org.hito.audit.record.RecordType;
 import org.hito.audit.record.SearchScope;
 import org.hito.audit.record.Searchable;
 import org.hito.audit.record.Summary;
-import org.hito.audit.record.TrailedRows;
+import org.hito.audit.record.AuditedRows;
 import org.hito.council.item.ReaderScope;
 import org.hito.platform.Ids;
 import org.springframework.stereotype.Component;
@@ -54,10 +54,10 @@ public class YearRecords implements RecordDeclaration {
     private static final Comparison.Amended REMOVALS = new Comparison.Amended(
             List.of(Amendable.annulledOnly(ImportedPlans.TYPE, "operation_year", REMOVED)), (event, value) -> value);
 
-    private final TrailedRows rows;
+    private final AuditedRows rows;
     private final ActionLog actions;
 
-    YearRecords(TrailedRows rows, ActionLog actions) {
+    YearRecords(AuditedRows rows, ActionLog actions) {
         this.rows = rows;
         this.actions = actions;
     }

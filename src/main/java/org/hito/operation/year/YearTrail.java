@@ -2,20 +2,20 @@ package org.hito.operation.year;
 
 import java.util.Objects;
 import org.hito.audit.AuditStream;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditEntry;
 
 /** Builds the audit entries of a year. They go into its initiative's stream and name the year. */
 final class YearTrail {
 
     private YearTrail() {}
 
-    static TrailEntry of(Year year, String event) {
-        return TrailEntry.of(AuditStream.initiative(year.initiative()), event)
+    static AuditEntry of(Year year, String event) {
+        return AuditEntry.of(AuditStream.initiative(year.initiative()), event)
                 .with("year", String.valueOf(year.number()));
     }
 
     /** An entry for a change of the year, with its new state. */
-    static TrailEntry standing(Year year, String event) {
+    static AuditEntry standing(Year year, String event) {
         return of(year, event)
                 .with("goal", year.goal())
                 .with(

@@ -4,7 +4,7 @@ import java.time.Clock;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.initiative.InitiativeHeld;
 import org.hito.initiative.InitiativeOperating;
 import org.hito.initiative.InitiativePlacedAnew;
@@ -23,14 +23,14 @@ class YearsOfInitiative {
     private final Years years;
     private final BeginYear beginYear;
     private final Processes processes;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final Clock clock;
 
-    YearsOfInitiative(Years years, BeginYear beginYear, Processes processes, Trail trail, Clock clock) {
+    YearsOfInitiative(Years years, BeginYear beginYear, Processes processes, AuditLog auditLog, Clock clock) {
         this.years = years;
         this.beginYear = beginYear;
         this.processes = processes;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.clock = clock;
     }
 
@@ -84,7 +84,7 @@ class YearsOfInitiative {
     private void end(UUID initiative) {
         Optional<Year> open = years.open(initiative);
         open.ifPresent(it -> {
-            trail.record(YearTrail.standing(
+            auditLog.record(YearTrail.standing(
                     years.change(it.id(), year -> year.closed(clock.instant())), "operation.year-ended"));
             processes.tell("initiative.withdrawn", YearModel.ID, it.id().toString(), Map.of());
         });

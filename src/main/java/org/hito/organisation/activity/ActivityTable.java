@@ -2,7 +2,7 @@ package org.hito.organisation.activity;
 
 import java.util.List;
 import java.util.UUID;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -11,11 +11,11 @@ import org.springframework.stereotype.Component;
 class ActivityTable {
 
     private final JdbcClient jdbc;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    ActivityTable(JdbcClient jdbc, Trail trail) {
+    ActivityTable(JdbcClient jdbc, AuditLog auditLog) {
         this.jdbc = jdbc;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     /** @param all at most one for each organisation */
@@ -32,6 +32,6 @@ class ActivityTable {
                 .param(all.stream().map(OrganisationActivity::mainCode).toArray(String[]::new))
                 .param(all.stream().map(OrganisationActivity::otherCodes).toArray(String[]::new))
                 .update();
-        all.forEach(it -> trail.record(OrganisationActivities.TYPE.entry(OrganisationActivities.SET, it)));
+        all.forEach(it -> auditLog.record(OrganisationActivities.TYPE.entry(OrganisationActivities.SET, it)));
     }
 }

@@ -3,7 +3,7 @@ package org.hito.organisation.contact;
 import java.util.List;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditEntry;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.initiative.InitiativeAccess;
@@ -86,8 +86,8 @@ public class Contacts implements SubjectLoader<Contact> {
         return "/actors/" + contact.organisation();
     }
 
-    TrailEntry entry(String event, Contact contact) {
-        return TrailEntry.of(AuditStream.SYSTEM, event)
+    AuditEntry entry(String event, Contact contact) {
+        return AuditEntry.of(AuditStream.SYSTEM, event)
                 .with("contact", contact.id().toString())
                 .with("organisation", contact.organisation().toString())
                 .with("name", organisations.known(contact.organisation()).name());

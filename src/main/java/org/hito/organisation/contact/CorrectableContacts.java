@@ -9,8 +9,8 @@ import org.hito.audit.Amendable;
 import org.hito.audit.AuditStream;
 import org.hito.audit.ChangeLog;
 import org.hito.audit.SealedValues;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.form.FieldError;
 import org.hito.identity.People;
 import org.hito.identity.Role;
@@ -56,7 +56,7 @@ class CorrectableContacts implements Correctable<Contact> {
     private final People people;
     private final CommunityCalendar calendar;
     private final MessageSource messages;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
     CorrectableContacts(
             ContactTable table,
@@ -69,7 +69,7 @@ class CorrectableContacts implements Correctable<Contact> {
             People people,
             CommunityCalendar calendar,
             MessageSource messages,
-            Trail trail) {
+            AuditLog auditLog) {
         this.table = table;
         this.contacts = contacts;
         this.recording = recording;
@@ -80,7 +80,7 @@ class CorrectableContacts implements Correctable<Contact> {
         this.people = people;
         this.calendar = calendar;
         this.messages = messages;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     @Override
@@ -171,7 +171,7 @@ class CorrectableContacts implements Correctable<Contact> {
         }
         SealedValues values = form.person().seal();
         table.correct(contact.id(), form.obtained(), form.consentedOn(), values);
-        trail.record(entry(CORRECTED, contact)
+        auditLog.record(entry(CORRECTED, contact)
                 .changed("obtained", contact.obtained().name(), form.obtained().name())
                 .changed(
                         "consentedOn",
@@ -202,7 +202,7 @@ class CorrectableContacts implements Correctable<Contact> {
         annulments.add(TYPE, contact.id(), grounds, replacement, entry(ANNULLED, contact));
     }
 
-    private TrailEntry entry(String event, Contact contact) {
+    private AuditEntry entry(String event, Contact contact) {
         return contacts.entry(event, contact)
                 .with(Amendable.RECORD, contact.id().toString())
                 .with(Annulments.TITLE, title(contact));

@@ -2,8 +2,8 @@ package org.hito.organisation.contact;
 
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.Irreversible;
@@ -38,7 +38,7 @@ public class EraseContact implements ButtonCommand<EraseContact.Request, Contact
     private final Organisations organisations;
     private final Erasure erasure;
     private final People people;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
     EraseContact(
             ContactTable table,
@@ -46,13 +46,13 @@ public class EraseContact implements ButtonCommand<EraseContact.Request, Contact
             Organisations organisations,
             Erasure erasure,
             People people,
-            Trail trail) {
+            AuditLog auditLog) {
         this.table = table;
         this.contacts = contacts;
         this.organisations = organisations;
         this.erasure = erasure;
         this.people = people;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     /** Auditors may see the preview too. */
@@ -101,7 +101,7 @@ public class EraseContact implements ButtonCommand<EraseContact.Request, Contact
         Contact contact = request.contact();
         UUID id = contact.id();
         erasure.erase(ContactsToErase.KIND, id, request.ground());
-        trail.record(TrailEntry.of(AuditStream.SYSTEM, "actor.contact-erased")
+        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "actor.contact-erased")
                 .with("contact", id.toString())
                 .with("organisation", contact.organisation().toString())
                 .with("name", organisations.known(contact.organisation()).name())

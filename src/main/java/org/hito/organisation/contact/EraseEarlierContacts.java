@@ -2,8 +2,8 @@ package org.hito.organisation.contact;
 
 import java.util.List;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.Irreversible;
@@ -27,12 +27,12 @@ public class EraseEarlierContacts implements ButtonCommand<Organisation, EraseEa
 
     private final Contacts contacts;
     private final EarlierContacts earlier;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    EraseEarlierContacts(Contacts contacts, EarlierContacts earlier, Trail trail) {
+    EraseEarlierContacts(Contacts contacts, EarlierContacts earlier, AuditLog auditLog) {
         this.contacts = contacts;
         this.earlier = earlier;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     @Override
@@ -45,7 +45,7 @@ public class EraseEarlierContacts implements ButtonCommand<Organisation, EraseEa
         if (earlier.erase(organisation.id()) == 0) {
             throw StateMoved.slip("problem.contact-erased");
         }
-        trail.record(TrailEntry.of(AuditStream.SYSTEM, "actor.earlier-contacts-erased")
+        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "actor.earlier-contacts-erased")
                 .with("organisation", organisation.id().toString())
                 .with("name", organisation.name()));
         return new Earlier(List.of());

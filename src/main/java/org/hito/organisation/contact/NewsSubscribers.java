@@ -4,8 +4,8 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.platform.NotAllowed;
@@ -27,12 +27,12 @@ public class NewsSubscribers {
 
     private final JdbcClient jdbc;
     private final InitiativeAccess access;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    NewsSubscribers(JdbcClient jdbc, InitiativeAccess access, Trail trail) {
+    NewsSubscribers(JdbcClient jdbc, InitiativeAccess access, AuditLog auditLog) {
         this.jdbc = jdbc;
         this.access = access;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     public Permission permission(Initiative initiative) {
@@ -61,8 +61,8 @@ public class NewsSubscribers {
                 .param(initiative)
                 .query(Rows.of(Subscriber.class))
                 .list();
-        trail.record(
-                TrailEntry.of(AuditStream.initiative(initiative), EXPORTED).with("subscribers", subscribers.size()));
+        auditLog.record(
+                AuditEntry.of(AuditStream.initiative(initiative), EXPORTED).with("subscribers", subscribers.size()));
         return subscribers;
     }
 }

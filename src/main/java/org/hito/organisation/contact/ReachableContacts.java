@@ -5,8 +5,8 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.identity.AccountDeclined;
 import org.hito.organisation.register.Organisations;
 import org.springframework.context.event.EventListener;
@@ -20,15 +20,15 @@ public class ReachableContacts {
 
     private final ContactTable table;
     private final Organisations organisations;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final Clock clock;
     private final ContactAccounts accounts;
 
     ReachableContacts(
-            ContactTable table, Organisations organisations, Trail trail, Clock clock, ContactAccounts accounts) {
+            ContactTable table, Organisations organisations, AuditLog auditLog, Clock clock, ContactAccounts accounts) {
         this.table = table;
         this.organisations = organisations;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.clock = clock;
         this.accounts = accounts;
     }
@@ -64,7 +64,7 @@ public class ReachableContacts {
         if (contact.status() == Contact.Status.ACTIVE) {
             table.withdrawn(id, clock.instant());
             accounts.end(contact);
-            trail.record(TrailEntry.of(AuditStream.SYSTEM, "actor.consent-taken-back")
+            auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "actor.consent-taken-back")
                     .with("contact", id.toString())
                     .with("organisation", contact.organisation().toString())
                     .with("name", organisations.known(contact.organisation()).name()));

@@ -4,8 +4,8 @@ import java.time.Clock;
 import java.util.List;
 import java.util.UUID;
 import org.hito.audit.SealedValues;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.command.CommandRoute;
 import org.hito.identity.People;
 import org.hito.organisation.register.Organisation;
@@ -44,7 +44,7 @@ public class RecordContact implements FormCommand<Organisation, Contact> {
     private final ContactTable table;
     private final Organisations organisations;
     private final People people;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final Clock clock;
     private final CommunityProfile community;
 
@@ -56,7 +56,7 @@ public class RecordContact implements FormCommand<Organisation, Contact> {
             ContactTable table,
             Organisations organisations,
             People people,
-            Trail trail,
+            AuditLog auditLog,
             Clock clock,
             CommunityProfile community) {
         this.contacts = contacts;
@@ -66,7 +66,7 @@ public class RecordContact implements FormCommand<Organisation, Contact> {
         this.table = table;
         this.organisations = organisations;
         this.people = people;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.clock = clock;
         this.community = community;
     }
@@ -118,13 +118,13 @@ public class RecordContact implements FormCommand<Organisation, Contact> {
                 null,
                 controller);
         table.add(contact, sealed);
-        TrailEntry entry = contacts.entry("actor.contact-recorded", contact)
+        AuditEntry entry = contacts.entry("actor.contact-recorded", contact)
                 .with("purpose", contact.purpose().name())
                 .with("textVersion", contact.textVersion())
                 .with("obtained", contact.obtained().name())
                 .with("consentedOn", contact.consentedOn().toString())
                 .with("commitment", contact.commitment());
-        trail.record(controller == null ? entry : entry.with("dataController", List.of(controller.arguments())));
+        auditLog.record(controller == null ? entry : entry.with("dataController", List.of(controller.arguments())));
         return table.get(contact.id());
     }
 

@@ -1,7 +1,7 @@
 package org.hito.organisation.contact;
 
 import java.time.Clock;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.Irreversible;
@@ -21,14 +21,14 @@ public class WithdrawConsent implements ButtonCommand<Contact, Contact> {
     private final ContactTable table;
     private final Contacts contacts;
     private final ContactAccounts accounts;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final Clock clock;
 
-    WithdrawConsent(ContactTable table, Contacts contacts, ContactAccounts accounts, Trail trail, Clock clock) {
+    WithdrawConsent(ContactTable table, Contacts contacts, ContactAccounts accounts, AuditLog auditLog, Clock clock) {
         this.table = table;
         this.contacts = contacts;
         this.accounts = accounts;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.clock = clock;
     }
 
@@ -43,7 +43,7 @@ public class WithdrawConsent implements ButtonCommand<Contact, Contact> {
     public Contact execute(Contact contact) {
         table.withdrawn(contact.id(), clock.instant());
         accounts.end(contact);
-        trail.record(contacts.entry("actor.consent-withdrawn", contact));
+        auditLog.record(contacts.entry("actor.consent-withdrawn", contact));
         return table.get(contact.id());
     }
 }

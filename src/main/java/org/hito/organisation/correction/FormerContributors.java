@@ -3,8 +3,8 @@ package org.hito.organisation.correction;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.audit.record.Aspect.OrganisationColumn;
 import org.hito.audit.record.RecordTypes;
 import org.hito.organisation.merge.KeptActors;
@@ -20,13 +20,13 @@ public class FormerContributors {
     private final JdbcClient jdbc;
     private final RecordTypes types;
     private final KeptActors actors;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    FormerContributors(JdbcClient jdbc, RecordTypes types, KeptActors actors, Trail trail) {
+    FormerContributors(JdbcClient jdbc, RecordTypes types, KeptActors actors, AuditLog auditLog) {
         this.jdbc = jdbc;
         this.types = types;
         this.actors = actors;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     /** Does nothing if the organisation takes part, or another record of the initiative refers to it. */
@@ -41,7 +41,7 @@ public class FormerContributors {
             return;
         }
         actors.leave(initiative, organisation);
-        trail.record(TrailEntry.of(AuditStream.initiative(initiative), "actor.left-out")
+        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "actor.left-out")
                 .with("organisation", organisation.toString())
                 .with("name", name.get())
                 .with("grounds", grounds));

@@ -10,7 +10,7 @@ import org.hito.annulment.batch.ImportItem;
 import org.hito.annulment.batch.ImportReversal;
 import org.hito.annulment.batch.KeptReason;
 import org.hito.audit.AuditStream;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditEntry;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.Organisations;
 import org.hito.organisation.register.RegisterBatch;
@@ -144,7 +144,7 @@ public class ImportedOrganisations implements ImportReversal {
                 .list()
                 .forEach(it -> kept.put(it, KeptReason.CHANGED));
         uses.used(ids).forEach(it -> kept.putIfAbsent(it, KeptReason.USED));
-        Map<UUID, TrailEntry> entries = new LinkedHashMap<>();
+        Map<UUID, AuditEntry> entries = new LinkedHashMap<>();
         organisations
                 .known(created.stream().filter(it -> !kept.containsKey(it)).toList())
                 .forEach(it -> entries.put(it.id(), OrganisationCorrections.annulled(it)));

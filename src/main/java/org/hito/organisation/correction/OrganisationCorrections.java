@@ -9,8 +9,8 @@ import org.hito.annulment.DependentRecords.Dependent;
 import org.hito.audit.Amendable;
 import org.hito.audit.AuditStream;
 import org.hito.audit.ChangeLog;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.organisation.enrolment.DropEnrolment;
 import org.hito.organisation.merge.KeptActors;
 import org.hito.organisation.register.ChangeOrganisation;
@@ -46,7 +46,7 @@ class OrganisationCorrections implements Correctable<OrganisationCorrections.Ent
     private final KeptActors actors;
     private final Annulments annulments;
     private final TaskForms forms;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final ObjectProvider<AnnulledUses> annulledUses;
 
     OrganisationCorrections(
@@ -58,7 +58,7 @@ class OrganisationCorrections implements Correctable<OrganisationCorrections.Ent
             KeptActors actors,
             Annulments annulments,
             TaskForms forms,
-            Trail trail,
+            AuditLog auditLog,
             ObjectProvider<AnnulledUses> annulledUses) {
         this.organisations = organisations;
         this.rows = rows;
@@ -68,7 +68,7 @@ class OrganisationCorrections implements Correctable<OrganisationCorrections.Ent
         this.actors = actors;
         this.annulments = annulments;
         this.forms = forms;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.annulledUses = annulledUses;
     }
 
@@ -147,7 +147,7 @@ class OrganisationCorrections implements Correctable<OrganisationCorrections.Ent
         if (after.equals(before)) {
             throw StateMoved.slip("problem.record-unchanged");
         }
-        trail.record(entry(RECORDS.corrected(), after).with("grounds", grounds));
+        auditLog.record(entry(RECORDS.corrected(), after).with("grounds", grounds));
         return entry.id();
     }
 
@@ -170,7 +170,7 @@ class OrganisationCorrections implements Correctable<OrganisationCorrections.Ent
         enrolments.endAll(entry.id(), grounds);
         for (UUID initiative : initiatives) {
             actors.leave(initiative, entry.id());
-            trail.record(TrailEntry.of(AuditStream.initiative(initiative), "actor.left-out")
+            auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "actor.left-out")
                     .with(ORGANISATION, entry.id().toString())
                     .with("name", entry.name())
                     .with("grounds", grounds));
@@ -179,12 +179,12 @@ class OrganisationCorrections implements Correctable<OrganisationCorrections.Ent
         all.forEach(it -> annulments.add(type(), it.id(), grounds, null, annulled(it)));
     }
 
-    static TrailEntry annulled(Organisation organisation) {
+    static AuditEntry annulled(Organisation organisation) {
         return entry(RECORDS.annulled(), organisation).with("facts", Organisations.facts(organisation));
     }
 
-    private static TrailEntry entry(String event, Organisation organisation) {
-        return TrailEntry.of(AuditStream.SYSTEM, event)
+    private static AuditEntry entry(String event, Organisation organisation) {
+        return AuditEntry.of(AuditStream.SYSTEM, event)
                 .with(Amendable.RECORD, organisation.id().toString())
                 .with(ORGANISATION, organisation.id().toString())
                 .with(Annulments.TITLE, organisation.name());

@@ -13,13 +13,13 @@ import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Reading;
 import org.hito.audit.Comparison.Rows;
-import org.hito.audit.ErasedWords;
+import org.hito.audit.ErasureTerms;
 import org.hito.audit.record.LiveTable;
 import org.hito.audit.record.PageContent;
 import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
-import org.hito.audit.record.TrailedRows;
+import org.hito.audit.record.AuditedRows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -67,10 +67,10 @@ class EnrolmentRecords implements RecordDeclaration {
             "actor.firm-incomplete",
             "actor.firm-to-decide");
 
-    private final TrailedRows rows;
+    private final AuditedRows rows;
     private final JdbcClient jdbc;
 
-    EnrolmentRecords(TrailedRows rows, JdbcClient jdbc) {
+    EnrolmentRecords(AuditedRows rows, JdbcClient jdbc) {
         this.rows = rows;
         this.jdbc = jdbc;
     }
@@ -238,7 +238,7 @@ class EnrolmentRecords implements RecordDeclaration {
                                 List.of("grounds"),
                                 Match.COPY,
                                 of("grounds"),
-                                (event, grounds) -> ErasedWords.areMarkedIn(grounds) ? UNTOLD : grounds)
+                                (event, grounds) -> ErasureTerms.areMarkedIn(grounds) ? UNTOLD : grounds)
                         .since("grounds")
                         .alwaysEntered());
     }

@@ -4,8 +4,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.workflow.engine.Decisions.Evaluation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -17,14 +17,14 @@ class EnrolmentTrail {
     /** The field for who requested the enrolment, even if another user triggered the check. */
     static final String BY = "requestedBy";
 
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    EnrolmentTrail(Trail trail) {
-        this.trail = trail;
+    EnrolmentTrail(AuditLog auditLog) {
+        this.auditLog = auditLog;
     }
 
     void requested(Enrolment it) {
-        trail.record(of(it, "actor.enrolment-requested").with("why", it.why()));
+        auditLog.record(of(it, "actor.enrolment-requested").with("why", it.why()));
     }
 
     void checked(Enrolment it, Evaluation evaluation, List<String> reasons) {
@@ -44,11 +44,11 @@ class EnrolmentTrail {
     }
 
     void kept(Enrolment it, UUID by, Instant at, String grounds) {
-        trail.record(decided(it, "actor.firm-kept", by, at).with("grounds", grounds));
+        auditLog.record(decided(it, "actor.firm-kept", by, at).with("grounds", grounds));
     }
 
     private void checked(Enrolment it, Evaluation evaluation, List<String> reasons, String event) {
-        trail.record(of(it, event)
+        auditLog.record(of(it, event)
                 .with("reasons", reasons)
                 .with("rules", evaluation.rules())
                 .with("inputs", evaluation.inputs())
@@ -56,7 +56,7 @@ class EnrolmentTrail {
     }
 
     void identified(Enrolment it, @Nullable UUID before, UUID after, @Nullable String fit) {
-        trail.record(of(it, "actor.identity-declared")
+        auditLog.record(of(it, "actor.identity-declared")
                 .changed("primaryInitiative", before == null ? null : before.toString(), after.toString())
                 .with("fit", fit));
     }
@@ -69,18 +69,18 @@ class EnrolmentTrail {
                     case DECLINED -> "actor.enrolment-declined";
                     default -> "actor.enrolment-dropped";
                 };
-        trail.record(decided(it, event, by, at).with("grounds", grounds));
+        auditLog.record(decided(it, event, by, at).with("grounds", grounds));
     }
 
     /** @param by null if it ended with its initiative */
-    private static TrailEntry decided(Enrolment it, String event, @Nullable UUID by, Instant at) {
+    private static AuditEntry decided(Enrolment it, String event, @Nullable UUID by, Instant at) {
         return of(it, event)
                 .with("decidedBy", by == null ? null : by.toString())
                 .with("decidedAt", at.toString());
     }
 
-    private static TrailEntry of(Enrolment it, String event) {
-        return TrailEntry.of(AuditStream.initiative(it.initiative()), event)
+    private static AuditEntry of(Enrolment it, String event) {
+        return AuditEntry.of(AuditStream.initiative(it.initiative()), event)
                 .with("enrolment", it.id().toString())
                 .with("organisation", it.organisation().toString())
                 .with("name", it.firm())

@@ -7,7 +7,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Reading;
-import org.hito.audit.record.Survivors;
+import org.hito.audit.record.MergedOrganisationIds;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
@@ -22,18 +22,18 @@ final class FirmsThatStay implements Reading {
     private static final String ADMITTED = "actor.firm-admitted";
 
     private final JdbcClient jdbc;
-    private final Survivors survivors;
+    private final MergedOrganisationIds mergedOrganisationIds;
     private final Map<String, Set<String>> leftOut = new HashMap<>();
 
     FirmsThatStay(JdbcClient jdbc) {
         this.jdbc = jdbc;
-        this.survivors = new Survivors(jdbc);
+        this.mergedOrganisationIds = new MergedOrganisationIds(jdbc);
     }
 
     @Override
     public @Nullable Object of(String event, @Nullable Object firm) {
         return firm != null && (event.equals(ADMITTED) || EnrolmentRecords.ENDED.contains(event))
-                ? survivors.of(event, firm)
+                ? mergedOrganisationIds.of(event, firm)
                 : Comparison.UNTOLD;
     }
 
@@ -59,7 +59,7 @@ final class FirmsThatStay implements Reading {
                 .param(stream)
                 .query(row -> {
                     if (Objects.equals(
-                            survivors.of("", row.getString("firm")), survivors.of("", row.getString("gone")))) {
+                            mergedOrganisationIds.of("", row.getString("firm")), mergedOrganisationIds.of("", row.getString("gone")))) {
                         gone.add(String.valueOf(row.getString("enrolment")));
                     }
                 });

@@ -12,8 +12,8 @@ import org.hito.annulment.batch.ImportItem;
 import org.hito.annulment.batch.ImportReversal;
 import org.hito.annulment.batch.KeptReason;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.initiative.TeamAccess;
 import org.hito.organisation.register.ChainLink;
 import org.hito.platform.CurrentActor;
@@ -33,7 +33,7 @@ class ListEnrolmentReversal implements ImportReversal {
     private final ActorUses uses;
     private final TeamAccess team;
     private final CurrentActor currentActor;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
     ListEnrolmentReversal(
             JdbcClient jdbc,
@@ -43,7 +43,7 @@ class ListEnrolmentReversal implements ImportReversal {
             ActorUses uses,
             TeamAccess team,
             CurrentActor currentActor,
-            Trail trail) {
+            AuditLog auditLog) {
         this.jdbc = jdbc;
         this.enrolments = enrolments;
         this.drop = drop;
@@ -51,7 +51,7 @@ class ListEnrolmentReversal implements ImportReversal {
         this.uses = uses;
         this.team = team;
         this.currentActor = currentActor;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     @Override
@@ -115,7 +115,7 @@ class ListEnrolmentReversal implements ImportReversal {
                 .params(actor.initiative(), actor.organisation())
                 .param(last == null ? null : last.id())
                 .update();
-        trail.record(TrailEntry.of(AuditStream.initiative(actor.initiative()), "actor.left-out")
+        auditLog.record(AuditEntry.of(AuditStream.initiative(actor.initiative()), "actor.left-out")
                 .with("organisation", actor.organisation().toString())
                 .with("name", actor.name())
                 .with("grounds", grounds));

@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.organisation.enrolment.MergeEnrolments;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.Organisations;
@@ -24,13 +24,13 @@ public class MergeActors {
     private final Organisations organisations;
     private final MergeTable table;
     private final MergeEnrolments enrolments;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    MergeActors(Organisations organisations, MergeTable table, MergeEnrolments enrolments, Trail trail) {
+    MergeActors(Organisations organisations, MergeTable table, MergeEnrolments enrolments, AuditLog auditLog) {
         this.organisations = organisations;
         this.table = table;
         this.enrolments = enrolments;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     /**
@@ -51,7 +51,7 @@ public class MergeActors {
         enrolments.beforeMerge(mergedId, survivorId, primary);
         Map<String, Integer> moved = moved(mergedId, survivorId);
         organisations.merged(merged, survivor, after, initiatives);
-        trail.record(TrailEntry.of(AuditStream.SYSTEM, "actor.organisations-merged")
+        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "actor.organisations-merged")
                 .with("organisation", survivorId.toString())
                 .with("merged", mergedId.toString())
                 .with("name", merged.name())
@@ -62,7 +62,7 @@ public class MergeActors {
                 .with("grounds", grounds));
         Map<UUID, String> called = table.called(survivorId);
         for (UUID initiative : initiatives) {
-            trail.record(TrailEntry.of(AuditStream.initiative(initiative), "actor.merged")
+            auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "actor.merged")
                     .with("organisation", survivorId.toString())
                     .with("merged", mergedId.toString())
                     .with("name", merged.name())

@@ -4,8 +4,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.organisation.register.ActorRegister;
 import org.hito.organisation.register.FormerNames;
 import org.hito.organisation.register.Organisations;
@@ -36,7 +36,7 @@ public class NamedWrongly {
     private final FormerNames formerNames;
     private final MergeActors merge;
     private final KeptActors kept;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
     NamedWrongly(
             ActorRegister register,
@@ -44,13 +44,13 @@ public class NamedWrongly {
             FormerNames formerNames,
             MergeActors merge,
             KeptActors kept,
-            Trail trail) {
+            AuditLog auditLog) {
         this.register = register;
         this.organisations = organisations;
         this.formerNames = formerNames;
         this.merge = merge;
         this.kept = kept;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     @Transactional(propagation = Propagation.MANDATORY)
@@ -90,7 +90,7 @@ public class NamedWrongly {
     private void leave(UUID initiative, UUID organisation, String grounds) {
         String name = organisations.name(organisation);
         if (kept.leave(initiative, organisation)) {
-            trail.record(TrailEntry.of(AuditStream.initiative(initiative), "actor.left-out")
+            auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "actor.left-out")
                     .with("organisation", organisation.toString())
                     .with("name", name)
                     .with("grounds", grounds));

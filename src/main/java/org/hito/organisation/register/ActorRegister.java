@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
@@ -31,19 +31,19 @@ public class ActorRegister {
     private final ActorStore store;
     private final Organisations organisations;
     private final FormerNames formerNames;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final ApplicationEventPublisher events;
 
     ActorRegister(
             ActorStore store,
             Organisations organisations,
             FormerNames formerNames,
-            Trail trail,
+            AuditLog auditLog,
             ApplicationEventPublisher events) {
         this.store = store;
         this.organisations = organisations;
         this.formerNames = formerNames;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.events = events;
     }
 
@@ -92,7 +92,7 @@ public class ActorRegister {
             }
             if (before.remove(commitment) == null) {
                 UUID id = store.add(initiative, actor.id(), commitment);
-                trail.record(entry(initiative, "actor.commitment-recorded", commitment.actor())
+                auditLog.record(entry(initiative, "actor.commitment-recorded", commitment.actor())
                         .with("commitment", id.toString())
                         .with("organisation", Objects.toString(known.organisations.get(actor.id()), null))
                         .with("kind", commitment.kind().name())
@@ -106,7 +106,7 @@ public class ActorRegister {
         }
         before.forEach((gone, id) -> {
             store.dropCommitment(id);
-            trail.record(entry(initiative, "actor.commitment-dropped", gone.actor())
+            auditLog.record(entry(initiative, "actor.commitment-dropped", gone.actor())
                     .with("kind", gone.kind().name())
                     .with("description", gone.description()));
         });
@@ -312,18 +312,18 @@ public class ActorRegister {
             return false;
         }
         store.update(after);
-        trail.record(entry(initiative, "actor.changed", after.name())
+        auditLog.record(entry(initiative, "actor.changed", after.name())
                 .changed("facts", ActorStore.told(before), ActorStore.told(after)));
         return true;
     }
 
     private void identified(UUID initiative, UUID organisation, ClusterActor added) {
-        trail.record(entry(initiative, "actor.identified", added.name())
+        auditLog.record(entry(initiative, "actor.identified", added.name())
                 .with("organisation", organisation.toString())
                 .with("facts", ActorStore.told(added)));
     }
 
-    private static TrailEntry entry(UUID initiative, String event, String name) {
-        return TrailEntry.of(AuditStream.initiative(initiative), event).with("name", name);
+    private static AuditEntry entry(UUID initiative, String event, String name) {
+        return AuditEntry.of(AuditStream.initiative(initiative), event).with("name", name);
     }
 }

@@ -6,8 +6,8 @@ import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
-import org.hito.audit.record.Survivors;
-import org.hito.audit.record.TrailedRows;
+import org.hito.audit.record.MergedOrganisationIds;
+import org.hito.audit.record.AuditedRows;
 import org.hito.platform.PastMoment;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -18,10 +18,10 @@ class FirmAccountRecords implements RecordDeclaration {
 
     private static final String FIRM = "organisation";
 
-    private final TrailedRows rows;
+    private final AuditedRows rows;
     private final JdbcClient jdbc;
 
-    FirmAccountRecords(TrailedRows rows, JdbcClient jdbc) {
+    FirmAccountRecords(AuditedRows rows, JdbcClient jdbc) {
         this.rows = rows;
         this.jdbc = jdbc;
     }
@@ -56,7 +56,7 @@ class FirmAccountRecords implements RecordDeclaration {
                         List.of(FIRM),
                         Match.COPY,
                         rows.of("/people/{id}", "person", where),
-                        new Survivors(jdbc))
+                        new MergedOrganisationIds(jdbc))
                 .since(FIRM);
     }
 }

@@ -10,14 +10,14 @@ import java.util.Set;
 import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Reading;
-import org.hito.audit.ErasedWords;
+import org.hito.audit.ErasureTerms;
 import org.hito.audit.record.Aspect;
 import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
-import org.hito.audit.record.Survivors;
-import org.hito.audit.record.TrailedRows;
+import org.hito.audit.record.MergedOrganisationIds;
+import org.hito.audit.record.AuditedRows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -34,11 +34,11 @@ class OrganisationRecords implements RecordDeclaration {
     private static final String ACTOR_MERGED = "actor.merged";
     private static final String LEFT_OUT = "actor.left-out";
 
-    private final TrailedRows rows;
+    private final AuditedRows rows;
     private final JdbcClient jdbc;
     private final Organisations organisations;
 
-    OrganisationRecords(TrailedRows rows, JdbcClient jdbc, Organisations organisations) {
+    OrganisationRecords(AuditedRows rows, JdbcClient jdbc, Organisations organisations) {
         this.rows = rows;
         this.jdbc = jdbc;
         this.organisations = organisations;
@@ -127,7 +127,7 @@ class OrganisationRecords implements RecordDeclaration {
                                         "/actors/{id}",
                                         MERGED,
                                         "SELECT id AS merged, merged_into AS organisation FROM organisation"),
-                                new Survivors(jdbc))
+                                new MergedOrganisationIds(jdbc))
                         .since(ORGANISATION)
                         .alwaysEntered(),
                 new Comparison(
@@ -154,7 +154,7 @@ class OrganisationRecords implements RecordDeclaration {
 
         @Override
         public @Nullable Object of(String event, @Nullable Object told) {
-            if (ErasedWords.areMarkedIn(told)) {
+            if (ErasureTerms.areMarkedIn(told)) {
                 return UNTOLD;
             }
             if (told instanceof Map<?, ?> facts) {

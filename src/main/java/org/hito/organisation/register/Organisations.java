@@ -12,8 +12,8 @@ import java.util.UUID;
 import java.util.function.UnaryOperator;
 import org.hito.audit.Amendable;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.form.FormOption;
@@ -60,7 +60,7 @@ public class Organisations implements SubjectLoader<Organisation> {
     private final InitiativeChoices choices;
     private final InitiativeAccess access;
     private final People people;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final Clock clock;
     private final Past past;
 
@@ -72,7 +72,7 @@ public class Organisations implements SubjectLoader<Organisation> {
             InitiativeChoices choices,
             InitiativeAccess access,
             People people,
-            Trail trail,
+            AuditLog auditLog,
             Clock clock,
             Past past) {
         this.table = table;
@@ -82,7 +82,7 @@ public class Organisations implements SubjectLoader<Organisation> {
         this.choices = choices;
         this.access = access;
         this.people = people;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.clock = clock;
         this.past = past;
     }
@@ -137,7 +137,7 @@ public class Organisations implements SubjectLoader<Organisation> {
     @Transactional(propagation = Propagation.REQUIRES_NEW)
     public void exported(String format, Map<String, String> asked) {
         mustBeRead();
-        trail.record(TrailEntry.of(AuditStream.SYSTEM, "actor.register-exported")
+        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "actor.register-exported")
                 .with("format", format)
                 .with("filter", asked));
     }
@@ -278,7 +278,7 @@ public class Organisations implements SubjectLoader<Organisation> {
 
     Organisation add(Organisation organisation) {
         table.add(organisation, clock.instant());
-        trail.record(entry("actor.organisation-registered", organisation)
+        auditLog.record(entry("actor.organisation-registered", organisation)
                 .with("facts", OrganisationTable.facts(organisation)));
         return organisation;
     }
@@ -286,7 +286,7 @@ public class Organisations implements SubjectLoader<Organisation> {
     void change(Organisation before, Organisation after) {
         if (!before.equals(after)) {
             keep(before, after);
-            trail.record(entry("actor.organisation-changed", after)
+            auditLog.record(entry("actor.organisation-changed", after)
                     .changed("facts", OrganisationTable.facts(before), OrganisationTable.facts(after)));
         }
     }
@@ -299,7 +299,7 @@ public class Organisations implements SubjectLoader<Organisation> {
     }
 
     private void renamed(UUID initiative, String earlier, Organisation now) {
-        trail.record(TrailEntry.of(AuditStream.initiative(initiative), "actor.renamed")
+        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "actor.renamed")
                 .with("organisation", now.id().toString())
                 .with("earlier", earlier)
                 .with("name", now.name()));
@@ -317,8 +317,8 @@ public class Organisations implements SubjectLoader<Organisation> {
         }
     }
 
-    private static TrailEntry entry(String event, Organisation organisation) {
-        return TrailEntry.of(AuditStream.SYSTEM, event)
+    private static AuditEntry entry(String event, Organisation organisation) {
+        return AuditEntry.of(AuditStream.SYSTEM, event)
                 .with("organisation", organisation.id().toString())
                 .with("name", organisation.name());
     }

@@ -9,8 +9,8 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -27,7 +27,7 @@ public class RegisterBatch {
     private final OrganisationBatchTable batch;
     private final Organisations organisations;
     private final ApplicationEventPublisher events;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final Clock clock;
 
     RegisterBatch(
@@ -35,13 +35,13 @@ public class RegisterBatch {
             OrganisationBatchTable batch,
             Organisations organisations,
             ApplicationEventPublisher events,
-            Trail trail,
+            AuditLog auditLog,
             Clock clock) {
         this.table = table;
         this.batch = batch;
         this.organisations = organisations;
         this.events = events;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.clock = clock;
     }
 
@@ -110,7 +110,7 @@ public class RegisterBatch {
     public void add(List<Organisation> organisations, UUID source) {
         batch.add(organisations, clock.instant());
         for (Organisation it : organisations) {
-            trail.record(TrailEntry.of(AuditStream.SYSTEM, "actor.organisation-registered")
+            auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "actor.organisation-registered")
                     .with("organisation", it.id().toString())
                     .with("name", it.name())
                     .with("import", source.toString())

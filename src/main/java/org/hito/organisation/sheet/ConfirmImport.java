@@ -15,8 +15,8 @@ import java.util.function.Consumer;
 import org.hito.annulment.batch.ImportBatches;
 import org.hito.annulment.batch.ImportItem;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
@@ -85,7 +85,7 @@ public class ConfirmImport implements InputCommand<ActorImport, ConfirmImport.Se
     private final ImportDetails details;
     private final ImportBatches batches;
     private final ImportTable table;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final CommunityCalendar calendar;
     private final Clock clock;
     private final TransactionTemplate transaction;
@@ -101,7 +101,7 @@ public class ConfirmImport implements InputCommand<ActorImport, ConfirmImport.Se
             ImportDetails details,
             ImportBatches batches,
             ImportTable table,
-            Trail trail,
+            AuditLog auditLog,
             CommunityCalendar calendar,
             Clock clock,
             TransactionTemplate transaction) {
@@ -115,7 +115,7 @@ public class ConfirmImport implements InputCommand<ActorImport, ConfirmImport.Se
         this.details = details;
         this.batches = batches;
         this.table = table;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.calendar = calendar;
         this.clock = clock;
         this.transaction = transaction;
@@ -256,7 +256,7 @@ public class ConfirmImport implements InputCommand<ActorImport, ConfirmImport.Se
         if (file.bad() == 0) {
             files.delete(file.file());
         }
-        trail.record(TrailEntry.of(AuditStream.SYSTEM, "actor.organisations-imported")
+        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "actor.organisations-imported")
                 .with("import", file.id().toString())
                 .with("file", file.fileName())
                 .with("sha256", file.sha256())

@@ -10,10 +10,10 @@ import java.util.Set;
 import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Rows;
-import org.hito.audit.ErasedWords;
+import org.hito.audit.ErasureTerms;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
-import org.hito.audit.record.TrailedRows;
+import org.hito.audit.record.AuditedRows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -29,9 +29,9 @@ class AssessmentRecords implements RecordDeclaration {
     private static final String CLEAR = "project.scope-clear";
     private static final String ANSWERED = "project.flags-answered";
 
-    private final TrailedRows rows;
+    private final AuditedRows rows;
 
-    AssessmentRecords(TrailedRows rows) {
+    AssessmentRecords(AuditedRows rows) {
         this.rows = rows;
     }
 
@@ -112,7 +112,7 @@ class AssessmentRecords implements RecordDeclaration {
         if (!event.equals(ANSWERED)) {
             return NOTHING;
         }
-        return ErasedWords.areMarkedIn(String.valueOf(answers)) ? UNTOLD : answers;
+        return ErasureTerms.areMarkedIn(String.valueOf(answers)) ? UNTOLD : answers;
     }
 
     private Rows of(String query) {

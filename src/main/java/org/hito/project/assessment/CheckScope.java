@@ -2,7 +2,7 @@ package org.hito.project.assessment;
 
 import java.util.List;
 import java.util.UUID;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAnswers;
 import org.hito.project.register.ProjectTrail;
@@ -23,14 +23,14 @@ public class CheckScope {
     private final ProjectAnswers answers;
     private final Decisions decisions;
     private final ScopeFlags flags;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    CheckScope(Projects projects, ProjectAnswers answers, Decisions decisions, ScopeFlags flags, Trail trail) {
+    CheckScope(Projects projects, ProjectAnswers answers, Decisions decisions, ScopeFlags flags, AuditLog auditLog) {
         this.projects = projects;
         this.answers = answers;
         this.decisions = decisions;
         this.flags = flags;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     /** Returns whether any flag was raised. */
@@ -41,7 +41,7 @@ public class CheckScope {
                 processDefinitionId, ScopeOfDirection.DECISION, ScopeOfDirection.inputs(answers.of(id)));
         List<ScopeFlag> found = ScopeOfDirection.flags(evaluation);
         flags.replace(id, found);
-        trail.record(ProjectTrail.of(project, found.isEmpty() ? "project.scope-clear" : "project.scope-flagged")
+        auditLog.record(ProjectTrail.of(project, found.isEmpty() ? "project.scope-clear" : "project.scope-flagged")
                 .with("flags", found.stream().map(ScopeFlag::rule).toList())
                 .with("flagReasons", found.stream().map(ScopeFlag::reason).toList())
                 .with("inputs", evaluation.inputs())
@@ -56,6 +56,6 @@ public class CheckScope {
         for (int position = 0; position < told.size(); position++) {
             flags.answer(id, position, told.get(position));
         }
-        trail.record(ProjectTrail.of(projects.get(id), "project.flags-answered").with("answers", told));
+        auditLog.record(ProjectTrail.of(projects.get(id), "project.flags-answered").with("answers", told));
     }
 }

@@ -3,7 +3,7 @@ package org.hito.project.gate;
 import java.time.Clock;
 import java.util.List;
 import java.util.UUID;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.Paper;
 import org.hito.council.item.Question;
@@ -31,16 +31,16 @@ class AskCouncil {
     private final ProjectSheets sheets;
     private final SheetText text;
     private final OpenItem openItem;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final Clock clock;
 
     AskCouncil(
-            SheetContent content, ProjectSheets sheets, SheetText text, OpenItem openItem, Trail trail, Clock clock) {
+            SheetContent content, ProjectSheets sheets, SheetText text, OpenItem openItem, AuditLog auditLog, Clock clock) {
         this.content = content;
         this.sheets = sheets;
         this.text = text;
         this.openItem = openItem;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.clock = clock;
     }
 
@@ -69,7 +69,7 @@ class AskCouncil {
                 initiative.directing(),
                 null));
         sheets.freeze(draft.asked(body, item, null, clock.instant()));
-        trail.record(ProjectTrail.of(project, "project.before-council")
+        auditLog.record(ProjectTrail.of(project, "project.before-council")
                 .with("gate", project.gate().name())
                 .with("item", item.toString())
                 .with("sha256", draft.sha256()));

@@ -2,7 +2,7 @@ package org.hito.project.gate;
 
 import java.util.Map;
 import java.util.UUID;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.project.assessment.Assessment;
 import org.hito.project.assessment.Assessments;
 import org.hito.project.assessment.GateCriteria;
@@ -27,7 +27,7 @@ public class AssessGate {
     private final Decisions decisions;
     private final Assessments assessments;
     private final ResumeProject resumeProject;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
     AssessGate(
             Projects projects,
@@ -36,14 +36,14 @@ public class AssessGate {
             Decisions decisions,
             Assessments assessments,
             ResumeProject resumeProject,
-            Trail trail) {
+            AuditLog auditLog) {
         this.projects = projects;
         this.answers = answers;
         this.funding = funding;
         this.decisions = decisions;
         this.assessments = assessments;
         this.resumeProject = resumeProject;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     /** Returns whether all mandatory criteria are met. */
@@ -57,7 +57,7 @@ public class AssessGate {
         Assessment found = GateCriteria.assess(
                 project.gate(), MustMeet.unmet(project, told, funding.hasOneOfAFirm(project)), told, evaluation);
         Assessments.Kept kept = assessments.keep(id, found);
-        trail.record(ProjectTrail.of(project, "project.gate-assessed")
+        auditLog.record(ProjectTrail.of(project, "project.gate-assessed")
                 .with("gate", project.gate().name())
                 .with("met", found.mustMet())
                 .with("unmet", found.unmet())

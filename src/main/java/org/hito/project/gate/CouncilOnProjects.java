@@ -3,7 +3,7 @@ package org.hito.project.gate;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.council.condition.ConditionLapsed;
 import org.hito.council.condition.LapseMadeGood;
 import org.hito.council.round.RoundAdjourned;
@@ -35,15 +35,15 @@ class CouncilOnProjects {
     private final ProjectSheets sheets;
     private final DecideGate decideGate;
     private final Processes processes;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
     CouncilOnProjects(
-            Projects projects, ProjectSheets sheets, DecideGate decideGate, Processes processes, Trail trail) {
+            Projects projects, ProjectSheets sheets, DecideGate decideGate, Processes processes, AuditLog auditLog) {
         this.projects = projects;
         this.sheets = sheets;
         this.decideGate = decideGate;
         this.processes = processes;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     @EventListener
@@ -87,7 +87,7 @@ class CouncilOnProjects {
         sheets.ofItem(item)
                 .ifPresent(sheet -> projects.change(sheet.project(), project -> {
                     project.adjourned(held);
-                    trail.record(ProjectTrail.moved(project, held ? "project.put-off" : "project.taken-up")
+                    auditLog.record(ProjectTrail.moved(project, held ? "project.put-off" : "project.taken-up")
                             .with("item", item.toString()));
                     return project;
                 }));
@@ -123,7 +123,7 @@ class CouncilOnProjects {
     }
 
     private Project record(Project project, String event, UUID condition, String text) {
-        trail.record(ProjectTrail.of(project, event)
+        auditLog.record(ProjectTrail.of(project, event)
                 .with("condition", condition.toString())
                 .with("text", text));
         return project;

@@ -6,7 +6,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.council.condition.OvertakeConditions;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.Permission;
@@ -46,7 +46,7 @@ public class DecideGate {
     private final GateDeciders deciders;
     private final OvertakeConditions overtakeConditions;
     private final Notices notices;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final Clock clock;
     private final ObjectProvider<ReleaseCondition> conditions;
 
@@ -60,7 +60,7 @@ public class DecideGate {
             GateDeciders deciders,
             OvertakeConditions overtakeConditions,
             Notices notices,
-            Trail trail,
+            AuditLog auditLog,
             Clock clock,
             ObjectProvider<ReleaseCondition> conditions) {
         this.projects = projects;
@@ -72,7 +72,7 @@ public class DecideGate {
         this.deciders = deciders;
         this.overtakeConditions = overtakeConditions;
         this.notices = notices;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.clock = clock;
         this.conditions = conditions;
     }
@@ -109,7 +109,7 @@ public class DecideGate {
                 results.freeze(project);
             }
             if (freed) {
-                trail.record(ProjectTrail.of(project, "project.money-freed").with("item", String.valueOf(item)));
+                auditLog.record(ProjectTrail.of(project, "project.money-freed").with("item", String.valueOf(item)));
             }
             decisions.keep(
                     id,
@@ -124,7 +124,7 @@ public class DecideGate {
                             item,
                             turn.released(),
                             now));
-            trail.record(ProjectTrail.moved(project, "project.gate-decided")
+            auditLog.record(ProjectTrail.moved(project, "project.gate-decided")
                     .with("gate", gate.name())
                     .with("decision", verdict.outcome().name())
                     .with("grounds", verdict.grounds())

@@ -1,7 +1,7 @@
 package org.hito.project.gate;
 
 import java.util.UUID;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.project.assessment.GateDecision;
 import org.hito.project.assessment.GateDecisions;
 import org.hito.project.register.Gate;
@@ -19,12 +19,12 @@ import org.springframework.transaction.annotation.Transactional;
 public class EnterStage {
 
     private final Projects projects;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final GateDecisions decisions;
 
-    EnterStage(Projects projects, Trail trail, GateDecisions decisions) {
+    EnterStage(Projects projects, AuditLog auditLog, GateDecisions decisions) {
         this.projects = projects;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.decisions = decisions;
     }
 
@@ -37,7 +37,7 @@ public class EnterStage {
         }
         Gate approved = latest != null && latest.outcome() == GateOutcome.GO ? latest.gate() : null;
         Project project = projects.enter(id, gate, approved);
-        trail.record(ProjectTrail.of(project, "project.stage-entered")
+        auditLog.record(ProjectTrail.of(project, "project.stage-entered")
                 .with("stage", project.stage().name())
                 .with("gate", project.gate().name())
                 .with("again", project.recycled()));

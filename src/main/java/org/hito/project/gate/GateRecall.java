@@ -1,7 +1,7 @@
 package org.hito.project.gate;
 
 import java.util.Optional;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemKind;
 import org.hito.council.round.Recallable;
@@ -16,12 +16,12 @@ class GateRecall implements Recallable {
 
     private final Projects projects;
     private final ProjectSheets sheets;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    GateRecall(Projects projects, ProjectSheets sheets, Trail trail) {
+    GateRecall(Projects projects, ProjectSheets sheets, AuditLog auditLog) {
         this.projects = projects;
         this.sheets = sheets;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     @Override
@@ -34,7 +34,7 @@ class GateRecall implements Recallable {
     public void recalled(Item item, String grounds) {
         projects.change(sheets.ofItem(item.id()).orElseThrow().project(), project -> {
             project.adjourned(false);
-            trail.record(ProjectTrail.moved(project, "project.submission-recalled")
+            auditLog.record(ProjectTrail.moved(project, "project.submission-recalled")
                     .with("item", item.id().toString())
                     .with("grounds", grounds));
             return project;

@@ -2,7 +2,7 @@ package org.hito.project.gate;
 
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.identity.community.SettingChanged;
 import org.hito.initiative.DirectionPassed;
 import org.hito.project.register.GateDeciders;
@@ -28,13 +28,13 @@ public class PassOnGates {
     private final InboxTasks tasks;
     private final Projects projects;
     private final GateDeciders deciders;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    PassOnGates(InboxTasks tasks, Projects projects, GateDeciders deciders, Trail trail) {
+    PassOnGates(InboxTasks tasks, Projects projects, GateDeciders deciders, AuditLog auditLog) {
         this.tasks = tasks;
         this.projects = projects;
         this.deciders = deciders;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     /** The new or the previous director may be the author of a waiting project. */
@@ -64,7 +64,7 @@ public class PassOnGates {
         Project project = projects.get(UUID.fromString(task.businessKey()));
         Decider decider = deciders.of(project);
         if (tasks.address(task, decider.keys())) {
-            trail.record(ProjectTrail.of(project, "project.gate-passed-on")
+            auditLog.record(ProjectTrail.of(project, "project.gate-passed-on")
                     .with("gate", project.gate().name())
                     .with("gateDecider", decider.rule().name()));
         }

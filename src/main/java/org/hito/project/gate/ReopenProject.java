@@ -2,7 +2,7 @@ package org.hito.project.gate;
 
 import java.util.Map;
 import java.util.UUID;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.command.ApiView;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
@@ -47,7 +47,7 @@ public class ReopenProject
     private final InitiativeLocks locks;
     private final Processes processes;
     private final ReadProject read;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
     ReopenProject(
             Projects projects,
@@ -59,7 +59,7 @@ public class ReopenProject
             InitiativeLocks locks,
             Processes processes,
             ReadProject read,
-            Trail trail) {
+            AuditLog auditLog) {
         this.projects = projects;
         this.access = access;
         this.rule = rule;
@@ -69,7 +69,7 @@ public class ReopenProject
         this.locks = locks;
         this.processes = processes;
         this.read = read;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     @Override
@@ -106,7 +106,7 @@ public class ReopenProject
             it.reopen();
             return it;
         });
-        trail.record(ProjectTrail.moved(project, "project.reopened")
+        auditLog.record(ProjectTrail.moved(project, "project.reopened")
                 .with("gate", project.gate().name())
                 .with("grounds", grounds));
         processes.startAt(

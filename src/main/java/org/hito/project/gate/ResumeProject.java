@@ -1,7 +1,7 @@
 package org.hito.project.gate;
 
 import java.util.UUID;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectStatus;
 import org.hito.project.register.ProjectTrail;
@@ -16,11 +16,11 @@ import org.springframework.transaction.annotation.Transactional;
 public class ResumeProject {
 
     private final Projects projects;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    ResumeProject(Projects projects, Trail trail) {
+    ResumeProject(Projects projects, AuditLog auditLog) {
         this.projects = projects;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     /** Ends the hold early, with the director's reason. */
@@ -41,7 +41,7 @@ public class ResumeProject {
             it.resume();
             return it;
         });
-        trail.record(ProjectTrail.moved(project, "project.resumed")
+        auditLog.record(ProjectTrail.moved(project, "project.resumed")
                 .with("gate", project.gate().name())
                 .with("grounds", grounds));
     }

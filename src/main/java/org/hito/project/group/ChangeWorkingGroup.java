@@ -6,8 +6,8 @@ import java.util.TreeSet;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.ChangeLog;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.command.CommandRoute;
 import org.hito.command.Edit;
 import org.hito.command.Versioned;
@@ -49,7 +49,7 @@ public class ChangeWorkingGroup
     private final VotersOnProject voters;
     private final People people;
     private final InboxTasks tasks;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final Candidates candidates;
     private final JsonMapper json;
 
@@ -60,7 +60,7 @@ public class ChangeWorkingGroup
             VotersOnProject voters,
             People people,
             InboxTasks tasks,
-            Trail trail,
+            AuditLog auditLog,
             Candidates candidates,
             JsonMapper json) {
         this.access = access;
@@ -69,7 +69,7 @@ public class ChangeWorkingGroup
         this.voters = voters;
         this.people = people;
         this.tasks = tasks;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.candidates = candidates;
         this.json = json;
     }
@@ -106,7 +106,7 @@ public class ChangeWorkingGroup
         mustNotVote(group, joined);
         groups.change(group);
         tasks.giveBack(left, "group", id);
-        trail.record(entry(group, "project.group-changed")
+        auditLog.record(entry(group, "project.group-changed")
                 .with("was", before.theme())
                 .with("joined", texts(joined))
                 .with("left", texts(left))
@@ -141,8 +141,8 @@ public class ChangeWorkingGroup
         return ids.stream().map(UUID::toString).toList();
     }
 
-    static TrailEntry entry(WorkingGroup group, String event) {
-        return TrailEntry.of(AuditStream.initiative(group.initiative()), event)
+    static AuditEntry entry(WorkingGroup group, String event) {
+        return AuditEntry.of(AuditStream.initiative(group.initiative()), event)
                 .with("group", group.id().toString())
                 .with("theme", group.theme());
     }

@@ -1,7 +1,7 @@
 package org.hito.project.group;
 
 import java.time.Clock;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
@@ -26,13 +26,13 @@ public class CloseWorkingGroup implements InputCommand<WorkingGroup, SentGrounds
 
     private final ProjectAccess access;
     private final WorkingGroups groups;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final Clock clock;
 
-    CloseWorkingGroup(ProjectAccess access, WorkingGroups groups, Trail trail, Clock clock) {
+    CloseWorkingGroup(ProjectAccess access, WorkingGroups groups, AuditLog auditLog, Clock clock) {
         this.access = access;
         this.groups = groups;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.clock = clock;
     }
 
@@ -46,7 +46,7 @@ public class CloseWorkingGroup implements InputCommand<WorkingGroup, SentGrounds
         String grounds = check.grounds(input.grounds());
         check.validate();
         groups.close(group.id(), clock.instant());
-        trail.record(ChangeWorkingGroup.entry(group, "project.group-closed").with("grounds", grounds));
+        auditLog.record(ChangeWorkingGroup.entry(group, "project.group-closed").with("grounds", grounds));
         return None.NONE;
     }
 }

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.command.CommandRoute;
 import org.hito.command.Redirect;
 import org.hito.form.FormOption;
@@ -42,14 +42,14 @@ public class FormWorkingGroup implements FormCommand<Initiative, WorkingGroup> {
     private final ProjectAccess access;
     private final WorkingGroups groups;
     private final Candidates candidates;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final Clock clock;
 
-    FormWorkingGroup(ProjectAccess access, WorkingGroups groups, Candidates candidates, Trail trail, Clock clock) {
+    FormWorkingGroup(ProjectAccess access, WorkingGroups groups, Candidates candidates, AuditLog auditLog, Clock clock) {
         this.access = access;
         this.groups = groups;
         this.candidates = candidates;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.clock = clock;
     }
 
@@ -95,7 +95,7 @@ public class FormWorkingGroup implements FormCommand<Initiative, WorkingGroup> {
     private WorkingGroup formed(UUID initiative, FormWorkingGroupForm form, @Nullable String reference) {
         WorkingGroup group = form.group(UUID.randomUUID(), initiative);
         groups.add(group, clock.instant());
-        trail.record(TrailEntry.of(AuditStream.initiative(initiative), "project.group-formed")
+        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "project.group-formed")
                 .with("group", group.id().toString())
                 .with("theme", group.theme())
                 .with("members", group.members().stream().map(UUID::toString).toList())

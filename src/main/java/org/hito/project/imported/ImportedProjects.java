@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentActor;
 import org.hito.project.register.BudgetPart;
@@ -55,15 +55,15 @@ public class ImportedProjects {
     private final Processes processes;
     private final CommunityCalendar calendar;
     private final CurrentActor actor;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
     ImportedProjects(
-            Projects projects, Processes processes, CommunityCalendar calendar, CurrentActor actor, Trail trail) {
+            Projects projects, Processes processes, CommunityCalendar calendar, CurrentActor actor, AuditLog auditLog) {
         this.projects = projects;
         this.processes = processes;
         this.calendar = calendar;
         this.actor = actor;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     /** The project takes pledges and expenses from now on, even if it is finished. Call {@link #resume} once they are recorded. */
@@ -72,14 +72,14 @@ public class ImportedProjects {
         Proposal proposal = new Proposal(initiative, null, it.idea(), it.results(), parts(it, begun));
         EarlierGates earlier = it.earlier();
         Project project = projects.addImported(proposal, earlier, it.deliverables(), actor.person(), begun);
-        TrailEntry entry = ProjectTrail.idea(project, ProjectTrail.budgeted(project, ProjectTrail.IMPORTED))
+        AuditEntry entry = ProjectTrail.idea(project, ProjectTrail.budgeted(project, ProjectTrail.IMPORTED))
                 .with("answers", Map.of())
                 .with("reference", project.reference())
                 .with("kind", project.idea().kind().name())
                 .with("proposedAt", begun.toString())
                 .with("workingGroup", null)
                 .with("gate", project.gate().name());
-        trail.record(
+        auditLog.record(
                 earlier == null
                         ? entry
                         : entry.with("earlierGate", earlier.gate().name())
@@ -124,7 +124,7 @@ public class ImportedProjects {
             it.finishedElsewhere(noon(earlier.decidedOn()));
             return it;
         });
-        trail.record(ProjectTrail.moved(closed, ProjectTrail.FINISHED_ELSEWHERE)
+        auditLog.record(ProjectTrail.moved(closed, ProjectTrail.FINISHED_ELSEWHERE)
                 .with("gate", Gate.G4.name())
                 .with("decision", GateOutcome.GO.name()));
     }

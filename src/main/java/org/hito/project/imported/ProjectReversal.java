@@ -10,7 +10,7 @@ import org.hito.annulment.batch.ImportItem;
 import org.hito.annulment.batch.ImportReversal;
 import org.hito.annulment.batch.KeptReason;
 import org.hito.audit.Amendable;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.finance.contribution.AnnulledProjectMoney;
 import org.hito.platform.ProblemException;
 import org.hito.platform.Savepoints;
@@ -35,7 +35,7 @@ class ProjectReversal implements ImportReversal {
     private final RowRemoval removal;
     private final Processes processes;
     private final Savepoints savepoints;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
     ProjectReversal(
             Projects projects,
@@ -43,13 +43,13 @@ class ProjectReversal implements ImportReversal {
             RowRemoval removal,
             Processes processes,
             Savepoints savepoints,
-            Trail trail) {
+            AuditLog auditLog) {
         this.projects = projects;
         this.money = money;
         this.removal = removal;
         this.processes = processes;
         this.savepoints = savepoints;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     @Override
@@ -78,7 +78,7 @@ class ProjectReversal implements ImportReversal {
         }
         processes.end(ProjectModels.GATING, List.of(id.toString()));
         removal.removeIfUnused("project", PARTS, id);
-        trail.record(ProjectTrail.of(project, ProjectTrail.REMOVED)
+        auditLog.record(ProjectTrail.of(project, ProjectTrail.REMOVED)
                 .with(Amendable.RECORD, id.toString())
                 .with("grounds", grounds));
         return project;

@@ -22,14 +22,14 @@ import org.hito.audit.Amendable;
 import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Reading;
 import org.hito.audit.Comparison.Rows;
-import org.hito.audit.ErasedWords;
+import org.hito.audit.ErasureTerms;
 import org.hito.audit.record.PageContent;
 import org.hito.audit.record.PageFiles;
 import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
-import org.hito.audit.record.TrailedRows;
+import org.hito.audit.record.AuditedRows;
 import org.hito.finance.contribution.Contribution;
 import org.hito.finance.ledger.LedgerEntry;
 import org.hito.project.register.GateOutcome;
@@ -132,10 +132,10 @@ class ProjectRecords implements RecordDeclaration {
             Map.entry("project.handed-over", KILL),
             Map.entry("project.ended-with-initiative", KILL));
 
-    private final TrailedRows rows;
+    private final AuditedRows rows;
     private final ProjectAccess access;
 
-    ProjectRecords(TrailedRows rows, ProjectAccess access) {
+    ProjectRecords(AuditedRows rows, ProjectAccess access) {
         this.rows = rows;
         this.access = access;
     }
@@ -377,7 +377,7 @@ class ProjectRecords implements RecordDeclaration {
                                         SELECT id AS project, initiative, (SELECT coalesce(jsonb_object_agg(a.key, a.value), '{}')
                                           FROM project_answer a WHERE a.project = p.id) AS "answers:json" FROM project p
                                         """),
-                                (event, value) -> ErasedWords.areMarkedIn(String.valueOf(value)) ? UNTOLD : value)
+                                (event, value) -> ErasureTerms.areMarkedIn(String.valueOf(value)) ? UNTOLD : value)
                         .since("answers"),
                 new Comparison(
                                 PROJECT,
@@ -399,7 +399,7 @@ class ProjectRecords implements RecordDeclaration {
                                               ORDER BY n.position), '[]') FROM project_partner n WHERE n.project = p.id) AS "partners:json"
                                         FROM project p
                                         """),
-                                (event, value) -> ErasedWords.areMarkedIn(String.valueOf(value)) ? UNTOLD : value)
+                                (event, value) -> ErasureTerms.areMarkedIn(String.valueOf(value)) ? UNTOLD : value)
                         .since(WORK.toArray(String[]::new)),
                 new Comparison(
                         PROJECT,
@@ -484,7 +484,7 @@ class ProjectRecords implements RecordDeclaration {
                                             FROM project_part b WHERE b.project = p.id AND b.released_at IS NOT NULL) AS "releasedAt:json"
                                         FROM project p
                                         """,
-                                        TrailedRows.moments(ProjectTrail.RELEASED_AT)))
+                                        AuditedRows.moments(ProjectTrail.RELEASED_AT)))
                         .since("parts", ProjectTrail.RELEASED_AT),
                 new Comparison(
                                 SPENDING,

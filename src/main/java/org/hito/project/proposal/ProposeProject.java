@@ -2,7 +2,7 @@ package org.hito.project.proposal;
 
 import java.util.Map;
 import java.util.UUID;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.StateMoved;
 import org.hito.project.register.Project;
@@ -27,7 +27,7 @@ public class ProposeProject {
     private final WorkingGroups groups;
     private final ProjectAnswers answers;
     private final Processes processes;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final CurrentActor currentActor;
 
     ProposeProject(
@@ -35,13 +35,13 @@ public class ProposeProject {
             WorkingGroups groups,
             ProjectAnswers answers,
             Processes processes,
-            Trail trail,
+            AuditLog auditLog,
             CurrentActor currentActor) {
         this.projects = projects;
         this.groups = groups;
         this.answers = answers;
         this.processes = processes;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.currentActor = currentActor;
     }
 
@@ -54,7 +54,7 @@ public class ProposeProject {
         }
         Project project = projects.add(proposal, currentActor.person());
         answers.put(project.id(), told);
-        trail.record(ProjectTrail.idea(project, ProjectTrail.budgeted(project, "project.proposed"))
+        auditLog.record(ProjectTrail.idea(project, ProjectTrail.budgeted(project, "project.proposed"))
                 .with("answers", answers.of(project.id()))
                 .with("reference", project.reference())
                 .with("kind", project.idea().kind().name())

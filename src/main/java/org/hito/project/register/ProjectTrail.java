@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.hito.audit.AuditStream;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditEntry;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the audit entries of a project. They go to its initiative's audit stream and name the project. */
@@ -20,14 +20,14 @@ public final class ProjectTrail {
 
     private ProjectTrail() {}
 
-    public static TrailEntry of(Project project, String event) {
-        return TrailEntry.of(AuditStream.initiative(project.initiative()), event)
+    public static AuditEntry of(Project project, String event) {
+        return AuditEntry.of(AuditStream.initiative(project.initiative()), event)
                 .with("project", project.id().toString())
                 .with("name", project.name());
     }
 
     /** Builds an entry for a change of status, with the project's new state. */
-    public static TrailEntry moved(Project project, String event) {
+    public static AuditEntry moved(Project project, String event) {
         return of(project, event)
                 .with("sentBack", project.recycled())
                 .with("heldUntil", Objects.toString(project.heldUntil(), null))
@@ -35,7 +35,7 @@ public final class ProjectTrail {
     }
 
     /** Builds an entry with the project's current budget, deliverables and expected results. */
-    public static TrailEntry budgeted(Project project, String event) {
+    public static AuditEntry budgeted(Project project, String event) {
         return of(project, event)
                 .with("total", project.budget().total())
                 .with("parts", parts(project.budget()))
@@ -80,7 +80,7 @@ public final class ProjectTrail {
     }
 
     /** Adds the project's idea to an entry. */
-    public static TrailEntry idea(Project project, TrailEntry entry) {
+    public static AuditEntry idea(Project project, AuditEntry entry) {
         Idea idea = project.idea();
         return entry.with("summary", idea.summary())
                 .with("targetPublic", idea.targetPublic())

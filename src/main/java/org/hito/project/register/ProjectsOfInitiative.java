@@ -3,7 +3,7 @@ package org.hito.project.register;
 import java.time.Clock;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.initiative.InitiativeClosed;
 import org.hito.initiative.InitiativeHeld;
 import org.hito.initiative.InitiativeResumed;
@@ -24,16 +24,16 @@ class ProjectsOfInitiative {
     private final Processes processes;
     private final InboxTasks tasks;
     private final SettledThings settled;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final Clock clock;
 
     ProjectsOfInitiative(
-            Projects projects, Processes processes, InboxTasks tasks, SettledThings settled, Trail trail, Clock clock) {
+            Projects projects, Processes processes, InboxTasks tasks, SettledThings settled, AuditLog auditLog, Clock clock) {
         this.projects = projects;
         this.processes = processes;
         this.tasks = tasks;
         this.settled = settled;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.clock = clock;
     }
 
@@ -61,7 +61,7 @@ class ProjectsOfInitiative {
                 return it;
             });
             Settled how = settled.of(event.initiative(), id);
-            trail.record(
+            auditLog.record(
                     how != null && how.fate() == Settled.Fate.HANDED_OVER
                             ? ProjectTrail.moved(project, "project.handed-over").with("keeper", how.keeper())
                             : ProjectTrail.moved(project, "project.ended-with-initiative"));

@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.project.money.ProjectFunding;
 import org.hito.project.register.BudgetPart;
 import org.hito.project.register.Deliverable;
@@ -30,20 +30,20 @@ public class WorkOnProject {
     private final Projects projects;
     private final ProjectAnswers answers;
     private final ProjectFunding funding;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    WorkOnProject(Projects projects, ProjectAnswers answers, ProjectFunding funding, Trail trail) {
+    WorkOnProject(Projects projects, ProjectAnswers answers, ProjectFunding funding, AuditLog auditLog) {
         this.projects = projects;
         this.answers = answers;
         this.funding = funding;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     @Transactional(propagation = Propagation.MANDATORY)
     public void revise(UUID id, Function<Idea, Idea> revised, List<ExpectedResult> results, List<BudgetPart> parts) {
-        TrailEntry entry =
+        AuditEntry entry =
                 changed(id, "project.idea-revised", it -> it.revise(revised.apply(it.idea()), results, parts));
-        trail.record(ProjectTrail.idea(projects.get(id), entry));
+        auditLog.record(ProjectTrail.idea(projects.get(id), entry));
     }
 
     @Transactional(propagation = Propagation.MANDATORY)
@@ -53,7 +53,7 @@ public class WorkOnProject {
 
     @Transactional(propagation = Propagation.MANDATORY)
     public void formulate(UUID id, Formulation settled) {
-        trail.record(changed(id, "project.formulated", it -> it.formulate(settled))
+        auditLog.record(changed(id, "project.formulated", it -> it.formulate(settled))
                 .with("promised", ProjectTrail.promises(settled.contributions())));
         funding.stand(projects.get(id));
     }
@@ -75,10 +75,10 @@ public class WorkOnProject {
     }
 
     private void done(UUID id, String event, Consumer<Project> change) {
-        trail.record(changed(id, event, change));
+        auditLog.record(changed(id, event, change));
     }
 
-    private TrailEntry changed(UUID id, String event, Consumer<Project> change) {
+    private AuditEntry changed(UUID id, String event, Consumer<Project> change) {
         Project project = projects.change(id, it -> {
             change.accept(it);
             return it;

@@ -6,8 +6,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.platform.NotFound;
@@ -34,7 +34,7 @@ public class Neighbours {
     private final NeighbourTable table;
     private final AskCommunity ask;
     private final People people;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final TransactionTemplate transaction;
     private final Clock clock;
 
@@ -42,13 +42,13 @@ public class Neighbours {
             NeighbourTable table,
             AskCommunity ask,
             People people,
-            Trail trail,
+            AuditLog auditLog,
             TransactionTemplate transaction,
             Clock clock) {
         this.table = table;
         this.ask = ask;
         this.people = people;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.transaction = transaction;
         this.clock = clock;
     }
@@ -75,7 +75,7 @@ public class Neighbours {
             if (!table.add(id, address, by, clock.instant())) {
                 throw StateMoved.slip("problem.community-known");
             }
-            trail.record(TrailEntry.of(AuditStream.SYSTEM, "publication.community-named")
+            auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "publication.community-named")
                     .with("address", address));
         });
         // Outside the transaction, so that no database connection waits for a remote server.
@@ -87,7 +87,7 @@ public class Neighbours {
         transaction.executeWithoutResult(status -> {
             Neighbour it = table.find(id).orElseThrow(() -> new NotFound("problem.community-not-found"));
             table.remove(id);
-            trail.record(TrailEntry.of(AuditStream.SYSTEM, "publication.community-removed")
+            auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "publication.community-removed")
                     .with("address", it.address()));
         });
     }

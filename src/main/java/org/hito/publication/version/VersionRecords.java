@@ -13,7 +13,7 @@ import org.hito.audit.Comparison.Rows;
 import org.hito.audit.record.LiveTable;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
-import org.hito.audit.record.TrailedRows;
+import org.hito.audit.record.AuditedRows;
 import org.springframework.stereotype.Component;
 
 /** Declares the versions of an initiative's public page. */
@@ -38,9 +38,9 @@ class VersionRecords implements RecordDeclaration {
             "publication.withdrawn",
             VersionStatus.WITHDRAWN);
 
-    private final TrailedRows rows;
+    private final AuditedRows rows;
 
-    VersionRecords(TrailedRows rows) {
+    VersionRecords(AuditedRows rows) {
         this.rows = rows;
     }
 

@@ -2,8 +2,8 @@ package org.hito.publication.version;
 
 import java.time.Instant;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.platform.Sha256;
 import org.springframework.stereotype.Component;
 
@@ -11,22 +11,22 @@ import org.springframework.stereotype.Component;
 @Component
 class VersionTrail {
 
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    VersionTrail(Trail trail) {
-        this.trail = trail;
+    VersionTrail(AuditLog auditLog) {
+        this.auditLog = auditLog;
     }
 
     void record(String event, PageVersion it, Instant at) {
-        trail.record(entry(event, it, at));
+        auditLog.record(entry(event, it, at));
     }
 
     void returned(PageVersion it, String remark, Instant at) {
-        trail.record(entry("publication.returned", it, at).with("grounds", remark));
+        auditLog.record(entry("publication.returned", it, at).with("grounds", remark));
     }
 
-    private static TrailEntry entry(String event, PageVersion it, Instant at) {
-        return TrailEntry.of(AuditStream.initiative(it.initiative()), event)
+    private static AuditEntry entry(String event, PageVersion it, Instant at) {
+        return AuditEntry.of(AuditStream.initiative(it.initiative()), event)
                 .with("id", it.id().toString())
                 .with("number", it.number())
                 .with("digest", it.digest())

@@ -6,7 +6,7 @@ import java.util.Objects;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.hito.audit.ChangeLog;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.command.CommandRoute;
 import org.hito.command.Edit;
 import org.hito.form.FieldError;
@@ -38,13 +38,13 @@ public class DefineClusterCodes implements FormCommand<Initiative, ClusterScope>
     private final BusinessBases bases;
     private final JdbcClient jdbc;
     private final TeamAccess team;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    DefineClusterCodes(BusinessBases bases, JdbcClient jdbc, TeamAccess team, Trail trail) {
+    DefineClusterCodes(BusinessBases bases, JdbcClient jdbc, TeamAccess team, AuditLog auditLog) {
         this.bases = bases;
         this.jdbc = jdbc;
         this.team = team;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     @Override
@@ -82,7 +82,7 @@ public class DefineClusterCodes implements FormCommand<Initiative, ClusterScope>
                         """)
                 .paramSource(scope)
                 .update();
-        trail.record(BusinessBaseRecords.SCOPE.entry(BusinessBaseRecords.DEFINED, scope));
+        auditLog.record(BusinessBaseRecords.SCOPE.entry(BusinessBaseRecords.DEFINED, scope));
         return scope;
     }
 

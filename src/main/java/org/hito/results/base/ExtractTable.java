@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.initiative.InitiativeLocks;
 import org.hito.platform.Rows;
 import org.jspecify.annotations.Nullable;
@@ -31,12 +31,12 @@ class ExtractTable {
 
     private final JdbcClient jdbc;
     private final InitiativeLocks locks;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    ExtractTable(JdbcClient jdbc, InitiativeLocks locks, Trail trail) {
+    ExtractTable(JdbcClient jdbc, InitiativeLocks locks, AuditLog auditLog) {
         this.jdbc = jdbc;
         this.locks = locks;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     /** The extracts that were not withdrawn, the newest first. */
@@ -92,7 +92,7 @@ class ExtractTable {
                 .param(count.lapsed())
                 .query(ROW)
                 .single();
-        trail.record(BusinessBaseRecords.EXTRACT.entry(BusinessBaseRecords.LOADED, added));
+        auditLog.record(BusinessBaseRecords.EXTRACT.entry(BusinessBaseRecords.LOADED, added));
         compareAround(added);
     }
 
@@ -103,7 +103,7 @@ class ExtractTable {
                 .param(extract.id())
                 .query(ROW)
                 .single();
-        trail.record(BusinessBaseRecords.EXTRACT.entry(BusinessBaseRecords.WITHDRAWN, withdrawn));
+        auditLog.record(BusinessBaseRecords.EXTRACT.entry(BusinessBaseRecords.WITHDRAWN, withdrawn));
         compareAround(withdrawn);
         return withdrawn;
     }
@@ -139,6 +139,6 @@ class ExtractTable {
                 .param(extract.id())
                 .query(ROW)
                 .single();
-        trail.record(BusinessBaseRecords.EXTRACT.entry(BusinessBaseRecords.COMPARED, compared));
+        auditLog.record(BusinessBaseRecords.EXTRACT.entry(BusinessBaseRecords.COMPARED, compared));
     }
 }

@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.Successions;
@@ -31,15 +31,15 @@ class BaselineDecided implements Recallable {
     private final Indicators indicators;
     private final Successions successions;
     private final Notices notices;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
     BaselineDecided(
-            BaselineChanges changes, Indicators indicators, Successions successions, Notices notices, Trail trail) {
+            BaselineChanges changes, Indicators indicators, Successions successions, Notices notices, AuditLog auditLog) {
         this.changes = changes;
         this.indicators = indicators;
         this.successions = successions;
         this.notices = notices;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     @EventListener
@@ -71,13 +71,13 @@ class BaselineDecided implements Recallable {
             indicators.begin(indicator, it.baseline(), it.targets());
         }
         String event = adopted ? "results.baseline-change-adopted" : "results.baseline-change-refused";
-        TrailEntry entry = TrailEntry.of(AuditStream.initiative(indicator.initiative()), event)
+        AuditEntry entry = AuditEntry.of(AuditStream.initiative(indicator.initiative()), event)
                 .with("id", indicator.id().toString())
                 .with("indicator", indicator.name())
                 .with("baseline", it.baseline().value())
                 .with("day", it.baseline().on().toString())
                 .with("source", it.baseline().source());
-        trail.record(adopted ? entry.with("allTargets", it.toldTargets()) : entry);
+        auditLog.record(adopted ? entry.with("allTargets", it.toldTargets()) : entry);
         notices.put(
                 TEAM.stream()
                         .map(role -> Notices.key(role, indicator.initiative()))
@@ -97,7 +97,7 @@ class BaselineDecided implements Recallable {
         BaselineChange it = changes.ofItem(item.id()).orElseThrow();
         Indicator indicator = indicators.locked(it.indicator());
         changes.decide(it.id(), BaselineChange.Status.REFUSED);
-        trail.record(TrailEntry.of(AuditStream.initiative(indicator.initiative()), "results.baseline-change-recalled")
+        auditLog.record(AuditEntry.of(AuditStream.initiative(indicator.initiative()), "results.baseline-change-recalled")
                 .with("id", indicator.id().toString())
                 .with("indicator", indicator.name())
                 .with("baseline", it.baseline().value())

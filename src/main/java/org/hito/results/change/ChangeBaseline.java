@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.command.CommandRoute;
 import org.hito.command.None;
 import org.hito.council.round.PutToVote;
@@ -44,7 +44,7 @@ public class ChangeBaseline implements FormCommand<Indicator, None> {
     private final BaselineQuestion question;
     private final Initiatives initiatives;
     private final PutToVote council;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final CurrentActor currentActor;
     private final CommunityCalendar calendar;
     private final Clock clock;
@@ -56,7 +56,7 @@ public class ChangeBaseline implements FormCommand<Indicator, None> {
             BaselineQuestion question,
             Initiatives initiatives,
             PutToVote council,
-            Trail trail,
+            AuditLog auditLog,
             CurrentActor currentActor,
             CommunityCalendar calendar,
             Clock clock,
@@ -66,7 +66,7 @@ public class ChangeBaseline implements FormCommand<Indicator, None> {
         this.question = question;
         this.initiatives = initiatives;
         this.council = council;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.currentActor = currentActor;
         this.calendar = calendar;
         this.clock = clock;
@@ -114,7 +114,7 @@ public class ChangeBaseline implements FormCommand<Indicator, None> {
                 BaselineChange.Status.PENDING);
         Instant now = clock.instant();
         changes.add(asked, currentActor.person(), now);
-        trail.record(TrailEntry.of(AuditStream.initiative(indicator.initiative()), "results.baseline-change-asked")
+        auditLog.record(AuditEntry.of(AuditStream.initiative(indicator.initiative()), "results.baseline-change-asked")
                 .with("id", id.toString())
                 .with("indicator", indicator.name())
                 .with("baseline", asked.baseline().value())

@@ -11,8 +11,8 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.ChangeLog;
 import org.hito.audit.History;
 import org.hito.audit.HistoryEntry;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.platform.Ids;
 import org.hito.results.indicator.Indicator;
 import org.springframework.stereotype.Component;
@@ -40,12 +40,12 @@ public class IndicatorChanges {
     private static final int LATEST = 20;
 
     private final History history;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final JsonMapper json;
 
-    IndicatorChanges(History history, Trail trail, JsonMapper json) {
+    IndicatorChanges(History history, AuditLog auditLog, JsonMapper json) {
         this.history = history;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.json = json;
     }
 
@@ -80,13 +80,13 @@ public class IndicatorChanges {
     }
 
     void add(UUID initiative, UUID item, IndicatorChange change) {
-        trail.record(entry(change.annuls() ? ANNULMENT_ASKED : CORRECTION_ASKED, initiative, item, change)
+        auditLog.record(entry(change.annuls() ? ANNULMENT_ASKED : CORRECTION_ASKED, initiative, item, change)
                 .with("grounds", change.grounds())
                 .with(CHANGE, json.readValue(json.writeValueAsString(change), Map.class)));
     }
 
-    static TrailEntry entry(String event, UUID initiative, UUID item, IndicatorChange change) {
-        return TrailEntry.of(AuditStream.initiative(initiative), event)
+    static AuditEntry entry(String event, UUID initiative, UUID item, IndicatorChange change) {
+        return AuditEntry.of(AuditStream.initiative(initiative), event)
                 .with("id", change.id().toString())
                 .with("indicator", change.indicatorName())
                 .with(ITEM, item.toString());

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.Successions;
@@ -36,7 +36,7 @@ class IndicatorDecided implements Recallable {
     private final Successions successions;
     private final Notices notices;
     private final CurrentActor actor;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final JsonMapper json;
 
     IndicatorDecided(
@@ -46,7 +46,7 @@ class IndicatorDecided implements Recallable {
             Successions successions,
             Notices notices,
             CurrentActor actor,
-            Trail trail,
+            AuditLog auditLog,
             JsonMapper json) {
         this.changes = changes;
         this.indicators = indicators;
@@ -54,7 +54,7 @@ class IndicatorDecided implements Recallable {
         this.successions = successions;
         this.notices = notices;
         this.actor = actor;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.json = json;
     }
 
@@ -85,7 +85,7 @@ class IndicatorDecided implements Recallable {
         String event = prevented
                 ? IndicatorChanges.NOT_APPLIED
                 : approved ? IndicatorChanges.ADOPTED : IndicatorChanges.REFUSED;
-        trail.record(IndicatorChanges.entry(event, initiative, item, change));
+        auditLog.record(IndicatorChanges.entry(event, initiative, item, change));
         if (approved && !prevented) {
             // The change is logged under the person who asked for it, and not under whoever cast the last ballot.
             actor.as(Actor.person(change.askedBy()), () -> {
@@ -122,7 +122,7 @@ class IndicatorDecided implements Recallable {
     public void recalled(Item item, String grounds) {
         UUID initiative = Objects.requireNonNull(item.initiative());
         IndicatorChange change = changes.ofItem(initiative, item.id()).orElseThrow();
-        trail.record(IndicatorChanges.entry(IndicatorChanges.RECALLED, initiative, item.id(), change)
+        auditLog.record(IndicatorChanges.entry(IndicatorChanges.RECALLED, initiative, item.id(), change)
                 .with("grounds", grounds));
     }
 }

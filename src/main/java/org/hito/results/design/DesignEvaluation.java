@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.ChangeLog;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.command.CommandRoute;
 import org.hito.command.Edit;
 import org.hito.command.Versioned;
@@ -47,7 +47,7 @@ public class DesignEvaluation
     private final Indicators indicators;
     private final TeamAccess team;
     private final People people;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final Amounts amounts;
     private final Moments moments;
     private final JsonMapper json;
@@ -58,7 +58,7 @@ public class DesignEvaluation
             Indicators indicators,
             TeamAccess team,
             People people,
-            Trail trail,
+            AuditLog auditLog,
             Amounts amounts,
             Moments moments,
             JsonMapper json,
@@ -67,7 +67,7 @@ public class DesignEvaluation
         this.indicators = indicators;
         this.team = team;
         this.people = people;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.amounts = amounts;
         this.moments = moments;
         this.json = json;
@@ -151,7 +151,7 @@ public class DesignEvaluation
                 people.current().id(),
                 clock.instant());
         designs.add(now);
-        trail.record(TrailEntry.of(
+        auditLog.record(AuditEntry.of(
                         AuditStream.initiative(initiative),
                         before == 0 ? "results.evaluation-designed" : "results.evaluation-design-changed")
                 .with("data", input.data())

@@ -11,8 +11,8 @@ import org.hito.annulment.batch.ImportBatches;
 import org.hito.annulment.batch.ImportItem;
 import org.hito.annulment.batch.ImportKind;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.CurrentActor;
 import org.hito.results.indicator.Indicator;
@@ -35,7 +35,7 @@ class MeasurementWriter {
     private final FirmValues firms;
     private final ImportProgress progress;
     private final CurrentActor actor;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final Clock clock;
     private final ImportBatches batches;
 
@@ -44,14 +44,14 @@ class MeasurementWriter {
             FirmValues firms,
             ImportProgress progress,
             CurrentActor actor,
-            Trail trail,
+            AuditLog auditLog,
             Clock clock,
             ImportBatches batches) {
         this.record = record;
         this.firms = firms;
         this.progress = progress;
         this.actor = actor;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.clock = clock;
         this.batches = batches;
     }
@@ -111,7 +111,7 @@ class MeasurementWriter {
                 values.stream()
                         .map(it -> ImportItem.created(FirmValues.TYPE, it.id()))
                         .toList());
-        trail.record(TrailEntry.of(AuditStream.initiative(indicator.initiative()), "results.firms-measured")
+        auditLog.record(AuditEntry.of(AuditStream.initiative(indicator.initiative()), "results.firms-measured")
                 .with("id", indicator.id().toString())
                 .with("indicator", indicator.name())
                 .with("count", (int)

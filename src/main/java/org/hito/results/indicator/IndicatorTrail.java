@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -14,14 +14,14 @@ import org.springframework.stereotype.Component;
 @Component
 class IndicatorTrail {
 
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    IndicatorTrail(Trail trail) {
-        this.trail = trail;
+    IndicatorTrail(AuditLog auditLog) {
+        this.auditLog = auditLog;
     }
 
     void defined(Indicator it) {
-        trail.record(with(entry("results.indicator-defined", it), it.baseline())
+        auditLog.record(with(entry("results.indicator-defined", it), it.baseline())
                 .with("subject", it.subject().name())
                 .with("unit", it.unit())
                 .with("area", it.area().name())
@@ -39,7 +39,7 @@ class IndicatorTrail {
     void aimed(Indicator it, List<Target> targets) {
         List<Map<String, Object>> all = new ArrayList<>(said(it.running().targets()));
         all.addAll(said(targets));
-        trail.record(entry("results.targets-added", it)
+        auditLog.record(entry("results.targets-added", it)
                 .with("targets", said(targets))
                 .with("allTargets", all)
                 .with("count", targets.size()));
@@ -53,16 +53,16 @@ class IndicatorTrail {
     }
 
     void reassigned(Indicator it, UUID responsible) {
-        trail.record(entry("results.indicator-reassigned", it)
+        auditLog.record(entry("results.indicator-reassigned", it)
                 .with("unit", it.unit())
                 .with("responsible", responsible.toString()));
     }
 
     void frozen(Indicator it, Baseline baseline) {
-        trail.record(with(entry("results.baseline-frozen", it), baseline));
+        auditLog.record(with(entry("results.baseline-frozen", it), baseline));
     }
 
-    private static TrailEntry with(TrailEntry entry, @Nullable Baseline baseline) {
+    private static AuditEntry with(AuditEntry entry, @Nullable Baseline baseline) {
         return baseline == null
                 ? entry
                 : entry.with("baseline", baseline.value())
@@ -70,8 +70,8 @@ class IndicatorTrail {
                         .with("source", baseline.source());
     }
 
-    private static TrailEntry entry(String event, Indicator it) {
-        return TrailEntry.of(AuditStream.initiative(it.initiative()), event)
+    private static AuditEntry entry(String event, Indicator it) {
+        return AuditEntry.of(AuditStream.initiative(it.initiative()), event)
                 .with("id", it.id().toString())
                 .with("indicator", it.name());
     }

@@ -9,8 +9,8 @@ import java.util.Objects;
 import java.util.UUID;
 import org.hito.annulment.batch.ImportItem;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.command.CommandRoute;
 import org.hito.form.FieldError;
 import org.hito.form.FormOption;
@@ -50,7 +50,7 @@ public class RecordMeasurement implements FormCommand<Indicator, Measurement> {
     private final Measurements measurements;
     private final MeasurementCorrections corrections;
     private final LateMeasurements late;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final CurrentActor currentActor;
     private final CommunityCalendar calendar;
     private final Clock clock;
@@ -63,7 +63,7 @@ public class RecordMeasurement implements FormCommand<Indicator, Measurement> {
             Measurements measurements,
             MeasurementCorrections corrections,
             LateMeasurements late,
-            Trail trail,
+            AuditLog auditLog,
             CurrentActor currentActor,
             CommunityCalendar calendar,
             Clock clock,
@@ -74,7 +74,7 @@ public class RecordMeasurement implements FormCommand<Indicator, Measurement> {
         this.measurements = measurements;
         this.corrections = corrections;
         this.late = late;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.currentActor = currentActor;
         this.calendar = calendar;
         this.clock = clock;
@@ -165,7 +165,7 @@ public class RecordMeasurement implements FormCommand<Indicator, Measurement> {
                 currentActor.person(),
                 clock.instant(),
                 wrong == null ? null : wrong.id());
-        trail.record(told(indicator, wrong)
+        auditLog.record(told(indicator, wrong)
                 .with("id", made.id().toString())
                 .with("about", indicator.id().toString())
                 .with("indicator", indicator.name())
@@ -178,11 +178,11 @@ public class RecordMeasurement implements FormCommand<Indicator, Measurement> {
         return made;
     }
 
-    private static TrailEntry told(Indicator indicator, @Nullable Measurement wrong) {
+    private static AuditEntry told(Indicator indicator, @Nullable Measurement wrong) {
         AuditStream initiative = AuditStream.initiative(indicator.initiative());
         return wrong == null
-                ? TrailEntry.of(initiative, "results.measured")
-                : TrailEntry.of(initiative, "results.measurement-corrected")
+                ? AuditEntry.of(initiative, "results.measured")
+                : AuditEntry.of(initiative, "results.measurement-corrected")
                         .with("was", wrong.value())
                         .with("before", wrong.on().toString());
     }

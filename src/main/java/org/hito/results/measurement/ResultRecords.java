@@ -13,7 +13,7 @@ import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Reading;
 import org.hito.audit.Comparison.Rows;
-import org.hito.audit.ErasedWords;
+import org.hito.audit.ErasureTerms;
 import org.hito.audit.record.EntryLinks;
 import org.hito.audit.record.PageContent;
 import org.hito.audit.record.PageFiles;
@@ -21,7 +21,7 @@ import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
-import org.hito.audit.record.TrailedRows;
+import org.hito.audit.record.AuditedRows;
 import org.hito.results.indicator.Indicators;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -54,10 +54,10 @@ class ResultRecords implements RecordDeclaration {
             SELECT i.id, i.initiative, m.evidence AS files FROM results_indicator i JOIN results_measurement m ON m.indicator = i.id
             """;
 
-    private final TrailedRows rows;
+    private final AuditedRows rows;
     private final Indicators indicatorList;
 
-    ResultRecords(TrailedRows rows, Indicators indicatorList) {
+    ResultRecords(AuditedRows rows, Indicators indicatorList) {
         this.rows = rows;
         this.indicatorList = indicatorList;
     }
@@ -217,7 +217,7 @@ class ResultRecords implements RecordDeclaration {
                                         WHERE s.number = (SELECT max(l.number) FROM results_series l WHERE l.indicator = i.id)
                                         """),
                                 (event, source) ->
-                                        source == null && event.equals(ADOPTED) || ErasedWords.areMarkedIn(source)
+                                        source == null && event.equals(ADOPTED) || ErasureTerms.areMarkedIn(source)
                                                 ? UNTOLD
                                                 : source)
                         .since(SOURCE),

@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.platform.PlainName;
 import org.hito.platform.Rows;
 import org.hito.results.indicator.Indicator;
@@ -29,12 +29,12 @@ public class StartingPoints {
 
     private final Indicators indicators;
     private final JdbcClient jdbc;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    StartingPoints(Indicators indicators, JdbcClient jdbc, Trail trail) {
+    StartingPoints(Indicators indicators, JdbcClient jdbc, AuditLog auditLog) {
         this.indicators = indicators;
         this.jdbc = jdbc;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     /** Returns empty if no value is known. */
@@ -74,7 +74,7 @@ public class StartingPoints {
                             + " VALUES (?, ?, ?, ?, ?, ?)")
                     .params(work, position, it.indicator(), it.value(), it.on(), it.source())
                     .update();
-            trail.record(TrailEntry.of(AuditStream.initiative(initiative), "results.starting-point-frozen")
+            auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "results.starting-point-frozen")
                     .with("work", work.toString())
                     .with("indicator", it.indicator())
                     .with("baseline", it.value())

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.hito.annulment.Annulments;
-import org.hito.audit.HeldValue;
+import org.hito.audit.AuditedValue;
 import org.hito.audit.HistoryEntry;
 import org.hito.finance.statement.Account;
 import org.hito.finance.statement.Entry;
@@ -83,7 +83,7 @@ final class Disclosure {
     }
 
     /** Every shared expense of a funded project affects the shares, even one that the statement does not list. */
-    boolean dependsOn(HeldValue value) {
+    boolean dependsOn(AuditedValue value) {
         return isOwn(value.ids()) || projects.contains(text(value.ids(), "project"));
     }
 

@@ -5,7 +5,7 @@ import java.util.Set;
 import org.hito.audit.Comparison;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
-import org.hito.audit.record.TrailedRows;
+import org.hito.audit.record.AuditedRows;
 import org.springframework.stereotype.Component;
 
 /** Declares the chamber's groups. */
@@ -18,9 +18,9 @@ class TaskGroupRecords implements RecordDeclaration {
 
     private static final String NAME = "task-group";
 
-    private final TrailedRows rows;
+    private final AuditedRows rows;
 
-    TaskGroupRecords(TrailedRows rows) {
+    TaskGroupRecords(AuditedRows rows) {
         this.rows = rows;
     }
 

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.platform.ReadOnce;
 import org.hito.platform.Rows;
 import org.springframework.context.ApplicationEventPublisher;
@@ -20,12 +20,12 @@ public class TaskGroups {
     public record Changed(String key) {}
 
     private final JdbcClient jdbc;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final ApplicationEventPublisher events;
 
-    TaskGroups(JdbcClient jdbc, Trail trail, ApplicationEventPublisher events) {
+    TaskGroups(JdbcClient jdbc, AuditLog auditLog, ApplicationEventPublisher events) {
         this.jdbc = jdbc;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.events = events;
     }
 
@@ -70,7 +70,7 @@ public class TaskGroups {
                         """)
                 .params(group.id(), group.key(), group.name(), group.members().toArray(UUID[]::new), deleted)
                 .update();
-        trail.record(TrailEntry.of(AuditStream.SYSTEM, event)
+        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, event)
                 .with("taskGroup", group.id().toString())
                 .with("groupKey", group.key())
                 .with("groupName", group.name())

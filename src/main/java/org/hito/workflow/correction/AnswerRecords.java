@@ -13,12 +13,12 @@ import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Row;
 import org.hito.audit.Comparison.Rows;
 import org.hito.audit.Comparison.Share;
-import org.hito.audit.ErasedWords;
+import org.hito.audit.ErasureTerms;
 import org.hito.audit.record.PageFiles;
 import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
-import org.hito.audit.record.TrailedRows;
+import org.hito.audit.record.AuditedRows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -43,11 +43,11 @@ class AnswerRecords implements RecordDeclaration {
     /** Answers that belong to no initiative appear in the system audit log. */
     private static final String SYSTEM = "/audit/system";
 
-    private final TrailedRows rows;
+    private final AuditedRows rows;
     private final JdbcClient jdbc;
     private final JsonMapper json;
 
-    AnswerRecords(TrailedRows rows, JdbcClient jdbc, JsonMapper json) {
+    AnswerRecords(AuditedRows rows, JdbcClient jdbc, JsonMapper json) {
         this.rows = rows;
         this.jdbc = jdbc;
         this.json = json;
@@ -105,7 +105,7 @@ class AnswerRecords implements RecordDeclaration {
      * differ slightly.
      */
     private static @Nullable Object read(String event, @Nullable Object value) {
-        return value instanceof Map<?, ?> && ErasedWords.areMarkedIn(value.toString()) ? UNTOLD : value;
+        return value instanceof Map<?, ?> && ErasureTerms.areMarkedIn(value.toString()) ? UNTOLD : value;
     }
 
     private void compare(Map<String, @Nullable Object> answer) {

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.platform.BadInput;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.StateMoved;
@@ -45,7 +45,7 @@ public class CorrectForm {
     private final ProcessAnswers answers;
     private final CorrectionGrounds reason;
     private final ApplicationEventPublisher events;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final CurrentActor currentActor;
     private final JsonMapper json;
     private final Clock clock;
@@ -59,7 +59,7 @@ public class CorrectForm {
             ProcessAnswers answers,
             CorrectionGrounds reason,
             ApplicationEventPublisher events,
-            Trail trail,
+            AuditLog auditLog,
             CurrentActor currentActor,
             JsonMapper json,
             Clock clock,
@@ -71,7 +71,7 @@ public class CorrectForm {
         this.answers = answers;
         this.reason = reason;
         this.events = events;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.currentActor = currentActor;
         this.json = json;
         this.clock = clock;
@@ -134,7 +134,7 @@ public class CorrectForm {
         UUID person = currentActor.person();
         Instant now = later(before.at());
         entries.correct(before, handed.form(), after, grounds, person, now);
-        trail.record(TrailEntry.of(
+        auditLog.record(AuditEntry.of(
                         AuditStream.initiativeOrSystem(before.initiative()),
                         "task.corrected")
                 .with("task", before.task())

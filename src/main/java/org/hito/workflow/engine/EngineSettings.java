@@ -12,7 +12,7 @@ import org.camunda.bpm.engine.impl.persistence.entity.TaskManager;
 import org.camunda.bpm.engine.spring.SpringProcessEngineConfiguration;
 import org.camunda.bpm.spring.boot.starter.configuration.Ordering;
 import org.camunda.bpm.spring.boot.starter.configuration.impl.AbstractCamundaConfiguration;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
@@ -67,7 +67,7 @@ class EngineSettings extends AbstractCamundaConfiguration {
     private void history(ProcessEngineConfigurationImpl engine) {
         engine.setCustomHistoryLevels(List.of(new HistoryOfSteps()));
         engine.setHistory(HistoryOfSteps.NAME);
-        engine.setHistoryEventHandler(new WrittenSteps(() -> beans.getBean(Trail.EngineHistory.class)));
+        engine.setHistoryEventHandler(new WrittenSteps(() -> beans.getBean(AuditLog.EngineHistory.class)));
         engine.setHistoryEventProducer(new EventsOfSteps());
         engine.setEnforceHistoryTimeToLive(true);
         // Nothing may be deleted before {@link EndedProcesses} has archived it, so no removal time is written either.
@@ -95,7 +95,7 @@ class EngineSettings extends AbstractCamundaConfiguration {
     private void jobs(ProcessEngineConfigurationImpl engine) {
         engine.setCustomJobHandlers(DueTimers.handlers());
         engine.setFailedJobCommandFactory(new JobFailures());
-        engine.setCustomIncidentHandlers(List.of(new JobIncidents(beans.getBeanProvider(Trail.class))));
+        engine.setCustomIncidentHandlers(List.of(new JobIncidents(beans.getBeanProvider(AuditLog.class))));
         engine.setFailedJobRetryTimeCycle("PT10S,PT1M,PT10M,PT1H");
         engine.setJobExecutorAcquireByDueDate(true);
     }

@@ -4,8 +4,8 @@ import org.camunda.bpm.engine.impl.incident.DefaultIncidentHandler;
 import org.camunda.bpm.engine.impl.incident.IncidentContext;
 import org.camunda.bpm.engine.runtime.Incident;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -15,9 +15,9 @@ class JobIncidents extends DefaultIncidentHandler {
 
     private static final Logger LOG = LoggerFactory.getLogger(JobIncidents.class);
 
-    private final ObjectProvider<Trail> trail;
+    private final ObjectProvider<AuditLog> trail;
 
-    JobIncidents(ObjectProvider<Trail> trail) {
+    JobIncidents(ObjectProvider<AuditLog> trail) {
         super(Incident.FAILED_JOB_HANDLER_TYPE);
         this.trail = trail;
     }
@@ -26,7 +26,7 @@ class JobIncidents extends DefaultIncidentHandler {
     public Incident handleIncident(IncidentContext context, String message) {
         LOG.error("{} has failed for the last time and waits at /incidents: {}", context.getActivityId(), message);
         trail.getObject()
-                .record(TrailEntry.of(AuditStream.SYSTEM, "job.stuck")
+                .record(AuditEntry.of(AuditStream.SYSTEM, "job.stuck")
                         .with("element", context.getActivityId())
                         .with("job", context.getConfiguration()));
         return super.handleIncident(context, message);

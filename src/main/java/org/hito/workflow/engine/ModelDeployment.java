@@ -14,8 +14,8 @@ import org.camunda.bpm.engine.ProcessEnginePersistenceException;
 import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.repository.DeploymentBuilder;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.form.FormSchema;
 import org.hito.form.FormSchemaRefused;
 import org.hito.platform.Sha256;
@@ -41,7 +41,7 @@ public class ModelDeployment implements SmartLifecycle {
     static final String NAME = "hito";
 
     private final RepositoryService repository;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final TransactionTemplate transaction;
     private final RegionSource region;
     private final SealedModels sealed;
@@ -52,7 +52,7 @@ public class ModelDeployment implements SmartLifecycle {
 
     ModelDeployment(
             RepositoryService repository,
-            Trail trail,
+            AuditLog auditLog,
             TransactionTemplate transaction,
             RegionSource region,
             SealedModels sealed,
@@ -60,7 +60,7 @@ public class ModelDeployment implements SmartLifecycle {
             ApplicationEventPublisher events,
             @Value("${hito.models-dir:}") String folder) {
         this.repository = repository;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.transaction = transaction;
         this.region = region;
         this.sealed = sealed;
@@ -113,7 +113,7 @@ public class ModelDeployment implements SmartLifecycle {
         models.forEach((name, content) -> deployment.addInputStream(name, new ByteArrayInputStream(content)));
         transaction.executeWithoutResult(status -> {
             String id = deployment.deploy().getId();
-            trail.record(TrailEntry.of(AuditStream.SYSTEM, "model.deployed")
+            auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "model.deployed")
                     .with("count", models.size())
                     .with("sha256", hash));
             sealed.seal(id);

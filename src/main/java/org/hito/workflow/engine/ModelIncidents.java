@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.platform.Actor;
 import org.hito.platform.AfterRequest;
 import org.hito.platform.CurrentActor;
@@ -99,14 +99,14 @@ public class ModelIncidents {
             @Nullable String waitState) {}
 
     private final JdbcClient jdbc;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final TransactionTemplate transaction;
     private final CurrentActor actor;
     private final Clock clock;
 
-    ModelIncidents(JdbcClient jdbc, Trail trail, TransactionTemplate transaction, CurrentActor actor, Clock clock) {
+    ModelIncidents(JdbcClient jdbc, AuditLog auditLog, TransactionTemplate transaction, CurrentActor actor, Clock clock) {
         this.jdbc = jdbc;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.transaction = transaction;
         this.actor = actor;
         this.clock = clock;
@@ -162,12 +162,12 @@ public class ModelIncidents {
     private boolean store(String query, Map<String, String> parameters, ModelFailure failure) {
         jdbc.sql("DELETE FROM engine_incident i WHERE (%s) IS NOT TRUE".formatted(OPEN))
                 .update();
-        Optional<TrailEntry> entry = insert(query, parameters, failure);
-        entry.ifPresent(trail::record);
+        Optional<AuditEntry> entry = insert(query, parameters, failure);
+        entry.ifPresent(auditLog::record);
         return entry.isPresent();
     }
 
-    private Optional<TrailEntry> insert(String query, Map<String, String> parameters, ModelFailure failure) {
+    private Optional<AuditEntry> insert(String query, Map<String, String> parameters, ModelFailure failure) {
         return jdbc.sql(
                         """
                         INSERT INTO engine_incident (id, source, element, definition, wait_state, models, initiative, cause, detail, since)
@@ -180,7 +180,7 @@ public class ModelIncidents {
                 .param("cause", failure.kind().name())
                 .param("detail", failure.modelPart())
                 .param("since", Timestamp.from(clock.instant()))
-                .query((row, n) -> TrailEntry.of(AuditStream.SYSTEM, "model.failed")
+                .query((row, n) -> AuditEntry.of(AuditStream.SYSTEM, "model.failed")
                         .with("element", row.getString("element"))
                         .with("initiative", row.getString("initiative"))
                         .reference(row.getString("model")))

@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Difference;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.jspecify.annotations.Nullable;
@@ -69,13 +69,13 @@ class SealedModels implements RecordDeclaration {
             """;
 
     private final JdbcClient jdbc;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final TransactionTemplate transaction;
     private final JsonMapper json;
 
-    SealedModels(JdbcClient jdbc, Trail trail, TransactionTemplate transaction, JsonMapper json) {
+    SealedModels(JdbcClient jdbc, AuditLog auditLog, TransactionTemplate transaction, JsonMapper json) {
         this.jdbc = jdbc;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.transaction = transaction;
         this.json = json;
     }
@@ -99,7 +99,7 @@ class SealedModels implements RecordDeclaration {
     /** Seals a deployment of the running transaction, whose audit entry cannot be read before the commit. */
     void seal(String deployment) {
         Map<String, String> models = standing(null, deployment).getOrDefault(deployment, Map.of());
-        trail.record(TrailEntry.of(AuditStream.MODELS, SEALED)
+        auditLog.record(AuditEntry.of(AuditStream.MODELS, SEALED)
                 .with("count", models.size())
                 .with(DEPLOYMENT, deployment)
                 .with(MODELS, models));

@@ -5,7 +5,7 @@ import org.camunda.bpm.engine.impl.db.entitymanager.DbEntityManager;
 import org.camunda.bpm.engine.impl.history.event.HistoricActivityInstanceEventEntity;
 import org.camunda.bpm.engine.impl.history.event.HistoryEvent;
 import org.camunda.bpm.engine.impl.history.handler.DbHistoryEventHandler;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.workflow.history.HistoryValues;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -15,10 +15,10 @@ import org.springframework.util.function.SingletonSupplier;
  */
 class WrittenSteps extends DbHistoryEventHandler {
 
-    private final Supplier<Trail.EngineHistory> auditLog;
+    private final Supplier<AuditLog.EngineHistory> auditLog;
 
     /** @param auditLog looked up late, because the engine is made before it */
-    WrittenSteps(Supplier<Trail.EngineHistory> auditLog) {
+    WrittenSteps(Supplier<AuditLog.EngineHistory> auditLog) {
         this.auditLog = SingletonSupplier.of(auditLog);
     }
 

@@ -2,7 +2,7 @@ package org.hito.workflow.external;
 
 import java.util.List;
 import org.hito.audit.AuditStream;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditEntry;
 import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
@@ -24,8 +24,8 @@ class ExternalTaskRecords implements RecordDeclaration {
                 RecordType.withoutTable("external-task").events(ReadRule.TEAM, FETCHED, COMPLETED, REJECTED, FAILED));
     }
 
-    static TrailEntry entry(String event, ExternalTaskRow task, ExternalStep step) {
-        return TrailEntry.of(
+    static AuditEntry entry(String event, ExternalTaskRow task, ExternalStep step) {
+        return AuditEntry.of(
                         AuditStream.initiativeOrSystem(task.initiative()),
                         event)
                 .with("externalTask", task.id())

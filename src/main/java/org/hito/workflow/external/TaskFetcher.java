@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.camunda.bpm.engine.ExternalTaskService;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.platform.CommunityCalendar;
 import org.hito.workflow.logic.ProcessAnswers;
 import org.hito.workflow.logic.WorkerInputs;
@@ -26,7 +26,7 @@ class TaskFetcher {
     private final ExternalTaskService engine;
     private final ProcessAnswers answers;
     private final WorkerInputs inputs;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final TransactionTemplate transaction;
     private final CommunityCalendar calendar;
     private final Clock clock;
@@ -37,7 +37,7 @@ class TaskFetcher {
             ExternalTaskService engine,
             ProcessAnswers answers,
             WorkerInputs inputs,
-            Trail trail,
+            AuditLog auditLog,
             TransactionTemplate transaction,
             CommunityCalendar calendar,
             Clock clock,
@@ -46,7 +46,7 @@ class TaskFetcher {
         this.engine = engine;
         this.answers = answers;
         this.inputs = inputs;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.transaction = transaction;
         this.calendar = calendar;
         this.clock = clock;
@@ -89,7 +89,7 @@ class TaskFetcher {
         // A worker that keeps fetching without finishing neither postpones the incident nor floods the audit log.
         if (!task.fetched()) {
             table.restartTimeout(task.id(), until, true);
-            trail.record(ExternalTaskRecords.entry(ExternalTaskRecords.FETCHED, task, step));
+            auditLog.record(ExternalTaskRecords.entry(ExternalTaskRecords.FETCHED, task, step));
         }
         return Optional.of(new LockedExternalTask(
                 task.id(),

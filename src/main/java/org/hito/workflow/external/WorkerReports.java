@@ -6,8 +6,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.camunda.bpm.engine.ExternalTaskService;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.initiative.InitiativeLocks;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.BadInput;
@@ -57,7 +57,7 @@ class WorkerReports {
     private final ProcessAnswers answers;
     private final Initiatives initiatives;
     private final InitiativeLocks locks;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final CommunityCalendar calendar;
     private final Clock clock;
 
@@ -69,7 +69,7 @@ class WorkerReports {
             ProcessAnswers answers,
             Initiatives initiatives,
             InitiativeLocks locks,
-            Trail trail,
+            AuditLog auditLog,
             CommunityCalendar calendar,
             Clock clock) {
         this.worker = worker;
@@ -79,7 +79,7 @@ class WorkerReports {
         this.answers = answers;
         this.initiatives = initiatives;
         this.locks = locks;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.calendar = calendar;
         this.clock = clock;
     }
@@ -142,7 +142,7 @@ class WorkerReports {
             table.restartTimeout(id, clock.instant().plusMillis(duration), true);
         }
         if (!task.fetched()) {
-            trail.record(entry(ExternalTaskRecords.FETCHED, task));
+            auditLog.record(entry(ExternalTaskRecords.FETCHED, task));
         }
     }
 
@@ -165,10 +165,10 @@ class WorkerReports {
     }
 
     private void finish(
-            ExternalTaskRow task, @Nullable String errorCode, Map<String, TypedVariable> sent, TrailEntry entry) {
+            ExternalTaskRow task, @Nullable String errorCode, Map<String, TypedVariable> sent, AuditEntry entry) {
         WorkerResults results = WorkerResults.of(
                 sent, answers.variables(task.definition()), task.element(), errorCode == null, calendar.zone());
-        trail.record(entry.with("workerResults", results.lines()).with("ignoredVariables", results.ignored()));
+        auditLog.record(entry.with("workerResults", results.lines()).with("ignoredVariables", results.ignored()));
         processes.finishExternalTask(task.id(), Objects.requireNonNull(task.workerId()), errorCode, results.values());
         table.deleteFinishedAttempts();
     }
@@ -179,7 +179,7 @@ class WorkerReports {
         // A worker that never counts its retries down starts no new attempt, so the task still times out.
         if (task.retries() == null || retries < task.retries()) {
             table.restartTimeout(task.id(), clock.instant().plusMillis(delay), false);
-            trail.record(entry(ExternalTaskRecords.FAILED, task)
+            auditLog.record(entry(ExternalTaskRecords.FAILED, task)
                     .with("errorMessage", message)
                     .with("retries", retries));
         }
@@ -213,7 +213,7 @@ class WorkerReports {
         return answers.variables(task.definition()).externalStep(task.element());
     }
 
-    private TrailEntry entry(String event, ExternalTaskRow task) {
+    private AuditEntry entry(String event, ExternalTaskRow task) {
         return ExternalTaskRecords.entry(event, task, step(task));
     }
 }

@@ -3,9 +3,9 @@ package org.hito.workflow.history;
 import java.util.Comparator;
 import java.util.List;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.Trail.EngineRow;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditLog.EngineRow;
+import org.hito.audit.AuditEntry;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -25,8 +25,8 @@ class HistoryBaseline implements SmartLifecycle {
 
     private final StoredHistory stored;
     private final LoggedHistory logged;
-    private final Trail trail;
-    private final Trail.EngineHistory history;
+    private final AuditLog auditLog;
+    private final AuditLog.EngineHistory history;
     private final JdbcClient jdbc;
     private final TransactionTemplate transaction;
     private volatile boolean running;
@@ -34,13 +34,13 @@ class HistoryBaseline implements SmartLifecycle {
     HistoryBaseline(
             StoredHistory stored,
             LoggedHistory logged,
-            Trail trail,
-            Trail.EngineHistory history,
+            AuditLog auditLog,
+            AuditLog.EngineHistory history,
             JdbcClient jdbc,
             TransactionTemplate transaction) {
         this.stored = stored;
         this.logged = logged;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.history = history;
         this.jdbc = jdbc;
         this.transaction = transaction;
@@ -81,8 +81,8 @@ class HistoryBaseline implements SmartLifecycle {
     private void record(List<EngineRow> rows) {
         for (int i = 0; i < rows.size(); i += ROWS_PER_ENTRY) {
             List<EngineRow> some = rows.subList(i, Math.min(i + ROWS_PER_ENTRY, rows.size()));
-            trail.record(
-                    TrailEntry.of(AuditStream.SYSTEM, LoggedHistory.BASELINE).with("count", some.size()));
+            auditLog.record(
+                    AuditEntry.of(AuditStream.SYSTEM, LoggedHistory.BASELINE).with("count", some.size()));
             some.forEach(history::attach);
         }
     }

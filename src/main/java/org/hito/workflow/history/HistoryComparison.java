@@ -7,8 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.hito.audit.History.Place;
-import org.hito.audit.Trail.EngineRow;
+import org.hito.audit.History.EntryRef;
+import org.hito.audit.AuditLog.EngineRow;
 import org.hito.workflow.history.HistoryMismatch.Step;
 import org.hito.workflow.history.HistoryMismatch.Tree;
 import org.hito.workflow.history.LoggedHistory.Logged;
@@ -25,7 +25,7 @@ final class HistoryComparison {
     }
 
     /** @param entries by field, the entry that wrote it last */
-    private record Expected(EngineRow row, Map<String, Place> entries) {}
+    private record Expected(EngineRow row, Map<String, EntryRef> entries) {}
 
     private final Map<Key, Expected> expected = new LinkedHashMap<>();
     private final Map<Key, EngineRow> stored = new LinkedHashMap<>();
@@ -53,7 +53,7 @@ final class HistoryComparison {
                 it -> new Expected(
                         new EngineRow(row.root(), row.process(), row.id(), new HashMap<>()), new HashMap<>()));
         sum.row.values().putAll(row.values());
-        row.values().keySet().forEach(field -> sum.entries.put(field, new Place(logged.stream(), logged.seq())));
+        row.values().keySet().forEach(field -> sum.entries.put(field, new EntryRef(logged.stream(), logged.seq())));
     }
 
     List<HistoryMismatch> mismatches() {
@@ -69,7 +69,7 @@ final class HistoryComparison {
     }
 
     private List<HistoryMismatch> compare(Expected logged, @Nullable EngineRow row) {
-        Place start = Objects.requireNonNull(logged.entries.get(HistoryValues.STARTED));
+        EntryRef start = Objects.requireNonNull(logged.entries.get(HistoryValues.STARTED));
         if (row == null) {
             return List.of(
                     mismatch(logged.row, HistoryMismatch.DELETED, value(logged.row, HistoryValues.STARTED), "", start));
@@ -89,7 +89,7 @@ final class HistoryComparison {
         return mismatch(row, HistoryMismatch.INSERTED, "", value(row, HistoryValues.STARTED), null);
     }
 
-    private HistoryMismatch mismatch(EngineRow row, String field, String logged, String found, @Nullable Place entry) {
+    private HistoryMismatch mismatch(EngineRow row, String field, String logged, String found, @Nullable EntryRef entry) {
         return new HistoryMismatch(
                 tree(row),
                 row.process(),

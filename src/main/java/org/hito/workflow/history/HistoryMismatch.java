@@ -1,6 +1,6 @@
 package org.hito.workflow.history;
 
-import org.hito.audit.History.Place;
+import org.hito.audit.History.EntryRef;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +21,7 @@ public record HistoryMismatch(
         String field,
         @Nullable String logged,
         @Nullable String stored,
-        @Nullable Place entry) {
+        @Nullable EntryRef entry) {
 
     public static final String DELETED = "deleted";
     public static final String INSERTED = "inserted";

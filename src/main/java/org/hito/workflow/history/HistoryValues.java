@@ -11,7 +11,7 @@ import org.camunda.bpm.engine.impl.history.event.HistoricActivityInstanceEventEn
 import org.camunda.bpm.engine.impl.history.event.HistoricProcessInstanceEventEntity;
 import org.camunda.bpm.engine.impl.history.event.HistoryEvent;
 import org.camunda.bpm.engine.impl.history.event.HistoryEventTypes;
-import org.hito.audit.Trail.EngineRow;
+import org.hito.audit.AuditLog.EngineRow;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail.EngineRow;
+import org.hito.audit.AuditLog.EngineRow;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import tools.jackson.core.JacksonException;

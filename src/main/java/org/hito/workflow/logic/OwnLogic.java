@@ -7,8 +7,8 @@ import java.util.Objects;
 import java.util.Optional;
 import org.camunda.bpm.engine.impl.persistence.entity.ExecutionEntity;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.workflow.engine.Decisions;
 import org.hito.workflow.region.OwnVariables;
 import org.hito.workflow.region.OwnVariables.Kind;
@@ -25,13 +25,13 @@ class OwnLogic {
     private final ProcessAnswers answers;
     private final Decisions decisions;
     private final List<TaskScopes> scopes;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    OwnLogic(ProcessAnswers answers, Decisions decisions, List<TaskScopes> scopes, Trail trail) {
+    OwnLogic(ProcessAnswers answers, Decisions decisions, List<TaskScopes> scopes, AuditLog auditLog) {
         this.answers = answers;
         this.decisions = decisions;
         this.scopes = scopes;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     boolean supplies(ExecutionEntity execution, String name) {
@@ -86,7 +86,7 @@ class OwnLogic {
     private void log(
             ExecutionEntity execution, RuleTask task, Decisions.Evaluation evaluation, @Nullable Object result) {
         Optional<TaskScope> scope = scope(execution);
-        TrailEntry entry = TrailEntry.of(
+        AuditEntry entry = AuditEntry.of(
                         scope.map(TaskScope::initiative)
                                 .map(AuditStream::initiative)
                                 .orElse(AuditStream.SYSTEM),
@@ -105,7 +105,7 @@ class OwnLogic {
                 .with("rules", evaluation.rules())
                 .with("result", result)
                 .reference(evaluation.reference());
-        trail.record(scope.map(TaskScope::project)
+        auditLog.record(scope.map(TaskScope::project)
                 .map(it -> entry.with("project", it.toString()))
                 .orElse(entry));
     }

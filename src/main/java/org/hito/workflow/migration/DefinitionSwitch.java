@@ -15,7 +15,7 @@ import org.camunda.bpm.engine.migration.MigrationInstruction;
 import org.camunda.bpm.engine.migration.MigrationInstructionBuilder;
 import org.camunda.bpm.engine.migration.MigrationPlanBuilder;
 import org.camunda.bpm.model.bpmn.instance.TimerEventDefinition;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.platform.Rows;
 import org.hito.workflow.engine.Models;
 import org.hito.workflow.engine.StuckJobs;
@@ -34,8 +34,8 @@ class DefinitionSwitch {
     private final ManagementService management;
     private final StuckJobs stuck;
     private final Models models;
-    private final Trail trail;
-    private final Trail.EngineHistory history;
+    private final AuditLog auditLog;
+    private final AuditLog.EngineHistory history;
     private final JdbcClient jdbc;
     private final Clock clock;
 
@@ -44,15 +44,15 @@ class DefinitionSwitch {
             ManagementService management,
             StuckJobs stuck,
             Models models,
-            Trail trail,
-            Trail.EngineHistory history,
+            AuditLog auditLog,
+            AuditLog.EngineHistory history,
             JdbcClient jdbc,
             Clock clock) {
         this.runtime = runtime;
         this.management = management;
         this.stuck = stuck;
         this.models = models;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.history = history;
         this.jdbc = jdbc;
         this.clock = clock;
@@ -135,7 +135,7 @@ class DefinitionSwitch {
                         version,
                         Timestamp.from(row.at()))
                 .update();
-        trail.record(MigrationRecords.INSTANCE.entry(MigrationRecords.MIGRATED, row));
+        auditLog.record(MigrationRecords.INSTANCE.entry(MigrationRecords.MIGRATED, row));
         history.attach(HistoryValues.migrated(instance.root(), instance.id(), instance.latest(), version));
     }
 }

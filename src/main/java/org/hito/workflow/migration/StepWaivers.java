@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.platform.ReadOnce;
 import org.hito.platform.Rows;
 import org.hito.workflow.task.WaivedSteps;
@@ -19,12 +19,12 @@ import org.springframework.stereotype.Component;
 public class StepWaivers implements WaivedSteps {
 
     private final JdbcClient jdbc;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final Clock clock;
 
-    StepWaivers(JdbcClient jdbc, Trail trail, Clock clock) {
+    StepWaivers(JdbcClient jdbc, AuditLog auditLog, Clock clock) {
         this.jdbc = jdbc;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.clock = clock;
     }
 
@@ -71,6 +71,6 @@ public class StepWaivers implements WaivedSteps {
                         """)
                 .params(it.id(), initiative, it.element(), it.step(), grounds, Timestamp.from(it.at()), businessKey)
                 .update();
-        trail.record(MigrationRecords.WAIVER.entry(MigrationRecords.WAIVED, it));
+        auditLog.record(MigrationRecords.WAIVER.entry(MigrationRecords.WAIVED, it));
     }
 }

@@ -6,8 +6,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.StateMoved;
 import org.hito.workflow.engine.Processes;
@@ -28,7 +28,7 @@ public class CompleteTask {
     private final TaskTable table;
     private final TaskForms forms;
     private final Processes processes;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final CurrentActor currentActor;
     private final Clock clock;
     private final ApplicationEventPublisher events;
@@ -38,7 +38,7 @@ public class CompleteTask {
             TaskTable table,
             TaskForms forms,
             Processes processes,
-            Trail trail,
+            AuditLog auditLog,
             CurrentActor currentActor,
             Clock clock,
             ApplicationEventPublisher events) {
@@ -46,7 +46,7 @@ public class CompleteTask {
         this.table = table;
         this.forms = forms;
         this.processes = processes;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.currentActor = currentActor;
         this.clock = clock;
         this.events = events;
@@ -68,14 +68,14 @@ public class CompleteTask {
         if (!first) {
             throw StateMoved.slip("problem.task-done");
         }
-        trail.record(entry(row, handed, accepted, now));
+        auditLog.record(entry(row, handed, accepted, now));
         events.publishEvent(new TaskSubmitted(row));
         processes.completeTask(taskId, facts);
     }
 
-    static TrailEntry entry(TaskRow row, TaskForms.Handed handed, FormSubmission.Accepted accepted, Instant now) {
+    static AuditEntry entry(TaskRow row, TaskForms.Handed handed, FormSubmission.Accepted accepted, Instant now) {
         AuditStream stream = AuditStream.initiativeOrSystem(row.initiative());
-        TrailEntry entry = TrailEntry.of(stream, "task.submitted")
+        AuditEntry entry = AuditEntry.of(stream, "task.submitted")
                 .with("task", row.id())
                 .with("process", row.process())
                 .with("element", row.element())

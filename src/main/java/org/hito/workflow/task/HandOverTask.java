@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.command.InputChecks;
 import org.hito.form.FieldError;
 import org.hito.identity.People;
@@ -35,7 +35,7 @@ public class HandOverTask {
     private final TaskNames names;
     private final People people;
     private final Notices notices;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final ApplicationEventPublisher events;
     private final InputChecks checks;
 
@@ -46,7 +46,7 @@ public class HandOverTask {
             TaskNames names,
             People people,
             Notices notices,
-            Trail trail,
+            AuditLog auditLog,
             ApplicationEventPublisher events,
             InputChecks checks) {
         this.myTasks = myTasks;
@@ -55,7 +55,7 @@ public class HandOverTask {
         this.names = names;
         this.people = people;
         this.notices = notices;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.events = events;
         this.checks = checks;
     }
@@ -83,7 +83,7 @@ public class HandOverTask {
         UUID colleague = chosen.orElseThrow().id();
         table.release(id, people.current().id());
         table.assign(id, colleague);
-        trail.record(TaskRecords.entry(task.row(), HANDED_OVER).with("person", colleague.toString()));
+        auditLog.record(TaskRecords.entry(task.row(), HANDED_OVER).with("person", colleague.toString()));
         notify(task.row(), colleague);
     }
 

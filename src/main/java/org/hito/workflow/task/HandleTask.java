@@ -4,7 +4,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.command.EntityTags;
 import org.hito.command.Target;
 import org.hito.platform.CurrentActor;
@@ -22,7 +22,7 @@ public class HandleTask {
     private final TaskTable table;
     private final TaskForms forms;
     private final FormSubmission submission;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final CurrentActor currentActor;
     private final Clock clock;
     private final EntityTags tags;
@@ -32,7 +32,7 @@ public class HandleTask {
             TaskTable table,
             TaskForms forms,
             FormSubmission submission,
-            Trail trail,
+            AuditLog auditLog,
             CurrentActor currentActor,
             Clock clock,
             EntityTags tags) {
@@ -40,7 +40,7 @@ public class HandleTask {
         this.table = table;
         this.forms = forms;
         this.submission = submission;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.currentActor = currentActor;
         this.clock = clock;
         this.tags = tags;
@@ -76,7 +76,7 @@ public class HandleTask {
         if (!table.assign(id, currentActor.person())) {
             throw new StateMoved("problem.task-taken");
         }
-        trail.record(TaskRecords.entry(row, "task.claimed"));
+        auditLog.record(TaskRecords.entry(row, "task.claimed"));
     }
 
     @Transactional
@@ -85,7 +85,7 @@ public class HandleTask {
         if (!table.release(id, currentActor.person())) {
             throw StateMoved.slip("problem.task-not-yours");
         }
-        trail.record(TaskRecords.entry(row, "task.given-back"));
+        auditLog.record(TaskRecords.entry(row, "task.given-back"));
     }
 
     /** Saves a draft from the REST API. Types are checked, completeness is not. */

@@ -9,8 +9,8 @@ import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.impl.persistence.entity.ExecutionEntity;
 import org.camunda.bpm.model.bpmn.instance.ServiceTask;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Initiatives;
 import org.hito.workflow.engine.Models;
@@ -31,7 +31,7 @@ public class Reminders {
     private final Models models;
     private final Initiatives initiatives;
     private final Notices notices;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final ApplicationEventPublisher events;
 
     Reminders(
@@ -41,7 +41,7 @@ public class Reminders {
             Models models,
             Initiatives initiatives,
             Notices notices,
-            Trail trail,
+            AuditLog auditLog,
             ApplicationEventPublisher events) {
         this.table = table;
         this.router = router;
@@ -49,7 +49,7 @@ public class Reminders {
         this.models = models;
         this.initiatives = initiatives;
         this.notices = notices;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.events = events;
     }
 
@@ -100,7 +100,7 @@ public class Reminders {
                     recipients(reminder, scope),
                     insiders ? "/initiatives/" + initiative : "/inbox"));
         }
-        trail.record(TrailEntry.of(AuditStream.initiative(initiative), TaskRecords.REMINDED)
+        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), TaskRecords.REMINDED)
                 .with("process", process)
                 .with("element", element)
                 .reference(process + ":" + models.version(definition)));

@@ -6,7 +6,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.platform.CurrentActor;
 import org.hito.workflow.engine.DeployedForms;
 import org.hito.workflow.engine.Processes;
@@ -29,7 +29,7 @@ public class StartForms {
     private final DeployedForms deployed;
     private final Processes processes;
     private final JdbcClient jdbc;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final CurrentActor actor;
     private final Clock clock;
 
@@ -39,7 +39,7 @@ public class StartForms {
             DeployedForms deployed,
             Processes processes,
             JdbcClient jdbc,
-            Trail trail,
+            AuditLog auditLog,
             CurrentActor actor,
             Clock clock) {
         this.table = table;
@@ -47,7 +47,7 @@ public class StartForms {
         this.deployed = deployed;
         this.processes = processes;
         this.jdbc = jdbc;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.actor = actor;
         this.clock = clock;
     }
@@ -94,7 +94,7 @@ public class StartForms {
                 UUID.randomUUID(),
                 validated.form().form(),
                 validated.data().toString());
-        trail.record(CompleteTask.entry(row, validated.form(), validated.accepted(), now));
+        auditLog.record(CompleteTask.entry(row, validated.form(), validated.accepted(), now));
         processes.start(process.key(), businessKey, Map.of("initiativeId", initiative.toString()));
         jdbc.sql("UPDATE inbox_task SET process_instance = ? WHERE id = ?")
                 .params(processes.node(process.key(), businessKey).orElseThrow().id(), row.id())

@@ -14,7 +14,7 @@ import org.camunda.bpm.engine.impl.persistence.entity.ExecutionEntity;
 import org.camunda.bpm.engine.impl.persistence.entity.TaskEntity;
 import org.camunda.bpm.engine.impl.pvm.process.ActivityImpl;
 import org.camunda.bpm.engine.task.Task;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.platform.WorkingDays;
 import org.hito.workflow.engine.TaskAssignments;
 import org.hito.workflow.engine.TaskWatcher;
@@ -34,7 +34,7 @@ public class TaskProjection implements TaskWatcher {
     private final TaskAssignments assignments;
     private final TaskService engineTasks;
     private final WorkingDays days;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final ApplicationEventPublisher events;
     private final Clock clock;
     private final UnavailableTasks unavailable;
@@ -45,7 +45,7 @@ public class TaskProjection implements TaskWatcher {
             TaskAssignments assignments,
             TaskService engineTasks,
             WorkingDays days,
-            Trail trail,
+            AuditLog auditLog,
             ApplicationEventPublisher events,
             Clock clock,
             UnavailableTasks unavailable) {
@@ -54,7 +54,7 @@ public class TaskProjection implements TaskWatcher {
         this.assignments = assignments;
         this.engineTasks = engineTasks;
         this.days = days;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.events = events;
         this.clock = clock;
         this.unavailable = unavailable;
@@ -113,10 +113,10 @@ public class TaskProjection implements TaskWatcher {
             table.markPerMember(row.id());
             member.ifPresent(it -> table.reassignTo(row.id(), it));
         }
-        trail.record(TaskRecords.entry(row, "task.created")
+        auditLog.record(TaskRecords.entry(row, "task.created")
                 .reference(process + ":" + execution.getProcessDefinition().getVersion()));
         if (route.routing() == TaskRow.Routing.FALLBACK) {
-            trail.record(TaskRecords.entry(row, TaskRecords.FELL_BACK));
+            auditLog.record(TaskRecords.entry(row, TaskRecords.FELL_BACK));
         }
         announce(row, route.audience());
         unavailable.check(row);
@@ -188,7 +188,7 @@ public class TaskProjection implements TaskWatcher {
         Set<UUID> holders = router.holders(audience);
         Set<UUID> notified = router.holders(previous);
         table.address(row.id(), audience, holders);
-        trail.record(TaskRecords.entry(
+        auditLog.record(TaskRecords.entry(
                 row, row.routing() == TaskRow.Routing.FALLBACK ? TaskRecords.FELL_BACK : TaskRecords.REASSIGNED));
         List<String> added = holders.stream()
                 .filter(it -> !notified.contains(it))

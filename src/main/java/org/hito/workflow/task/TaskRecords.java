@@ -5,7 +5,7 @@ import static org.hito.audit.record.ReadRule.READERS;
 
 import java.util.List;
 import org.hito.audit.AuditStream;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditEntry;
 import org.hito.audit.record.PageFiles;
 import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.RecordDeclaration;
@@ -68,9 +68,9 @@ class TaskRecords implements RecordDeclaration {
                 .visibleToTeam();
     }
 
-    static TrailEntry entry(TaskRow task, String event) {
+    static AuditEntry entry(TaskRow task, String event) {
         AuditStream stream = AuditStream.initiativeOrSystem(task.initiative());
-        return TrailEntry.of(stream, event)
+        return AuditEntry.of(stream, event)
                 .with("task", task.id())
                 .with("process", task.process())
                 .with("element", task.element())

@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
@@ -45,7 +45,7 @@ public class AddComment implements InputCommand<CommentSubject, AddComment.TeamC
 
     private final TeamCommentTable table;
     private final Colleagues colleagues;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final CurrentActor actor;
     private final Clock clock;
     private final Documents documents;
@@ -53,13 +53,13 @@ public class AddComment implements InputCommand<CommentSubject, AddComment.TeamC
     AddComment(
             TeamCommentTable table,
             Colleagues colleagues,
-            Trail trail,
+            AuditLog auditLog,
             CurrentActor actor,
             Clock clock,
             Documents documents) {
         this.table = table;
         this.colleagues = colleagues;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.actor = actor;
         this.clock = clock;
         this.documents = documents;
@@ -87,7 +87,7 @@ public class AddComment implements InputCommand<CommentSubject, AddComment.TeamC
                 .toList();
         TeamComment comment =
                 table.add(subject, text, mentioned, List.copyOf(evidence.keySet()), actor.person(), clock.instant());
-        trail.record(TeamworkRecords.COMMENTS
+        auditLog.record(TeamworkRecords.COMMENTS
                 .entry(TeamworkRecords.COMMENTED, comment)
                 .evidence(evidence));
         colleagues.send("comment.mentioned", subject.initiative(), mentioned, subject.title(), subject.thread());

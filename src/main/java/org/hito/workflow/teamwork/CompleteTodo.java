@@ -1,7 +1,7 @@
 package org.hito.workflow.teamwork;
 
 import java.util.Set;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.Redirect;
@@ -22,15 +22,15 @@ public class CompleteTodo implements ButtonCommand<Todo, Todo> {
     private final TodoTable table;
     private final Colleagues colleagues;
     private final Notices notices;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final TodoWriter writer;
 
-    CompleteTodo(Todos todos, TodoTable table, Colleagues colleagues, Notices notices, Trail trail, TodoWriter writer) {
+    CompleteTodo(Todos todos, TodoTable table, Colleagues colleagues, Notices notices, AuditLog auditLog, TodoWriter writer) {
         this.todos = todos;
         this.table = table;
         this.colleagues = colleagues;
         this.notices = notices;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.writer = writer;
     }
 
@@ -42,7 +42,7 @@ public class CompleteTodo implements ButtonCommand<Todo, Todo> {
     @Override
     public Todo execute(Todo before) {
         Todo todo = table.setDone(before.id(), true);
-        trail.record(TeamworkRecords.TODOS.entry(TeamworkRecords.COMPLETED, todo));
+        auditLog.record(TeamworkRecords.TODOS.entry(TeamworkRecords.COMPLETED, todo));
         notices.withdraw(todo.path());
         colleagues.send("todo.completed", todo.initiative(), Set.of(todo.createdBy()), todo.title(), todo.path());
         writer.addNext(before);

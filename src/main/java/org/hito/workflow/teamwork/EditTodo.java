@@ -3,7 +3,7 @@ package org.hito.workflow.teamwork;
 import java.util.Objects;
 import java.util.Set;
 import org.hito.audit.ChangeLog;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.command.CommandRoute;
 import org.hito.command.Edit;
 import org.hito.platform.Permission;
@@ -30,14 +30,14 @@ public class EditTodo implements FormCommand<Todo, Todo>, Edit<Todo> {
     private final TodoTable table;
     private final Colleagues colleagues;
     private final Notices notices;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    EditTodo(Todos todos, TodoTable table, Colleagues colleagues, Notices notices, Trail trail) {
+    EditTodo(Todos todos, TodoTable table, Colleagues colleagues, Notices notices, AuditLog auditLog) {
         this.todos = todos;
         this.table = table;
         this.colleagues = colleagues;
         this.notices = notices;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     @Override
@@ -76,7 +76,7 @@ public class EditTodo implements FormCommand<Todo, Todo>, Edit<Todo> {
         EditTodoForm form = input.validate(EditTodoForm.class);
         Recurrence repeats = form.repeats() == null ? before.repeats() : Recurrence.ofOption(form.repeats());
         Todo todo = table.edit(before.id(), form, repeats);
-        trail.record(TeamworkRecords.TODOS.entry(TeamworkRecords.EDITED, todo));
+        auditLog.record(TeamworkRecords.TODOS.entry(TeamworkRecords.EDITED, todo));
         if (!todo.assignee().equals(before.assignee())) {
             notices.withdraw(todo.path());
             colleagues.send("todo.assigned", todo.initiative(), Set.of(todo.assignee()), todo.title(), todo.path());

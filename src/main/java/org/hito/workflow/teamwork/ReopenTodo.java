@@ -1,7 +1,7 @@
 package org.hito.workflow.teamwork;
 
 import java.util.Set;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.platform.Permission;
@@ -22,14 +22,14 @@ public class ReopenTodo implements ButtonCommand<Todo, Todo> {
     private final TodoTable table;
     private final Colleagues colleagues;
     private final Notices notices;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
-    ReopenTodo(Todos todos, TodoTable table, Colleagues colleagues, Notices notices, Trail trail) {
+    ReopenTodo(Todos todos, TodoTable table, Colleagues colleagues, Notices notices, AuditLog auditLog) {
         this.todos = todos;
         this.table = table;
         this.colleagues = colleagues;
         this.notices = notices;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     @Override
@@ -40,7 +40,7 @@ public class ReopenTodo implements ButtonCommand<Todo, Todo> {
     @Override
     public Todo execute(Todo before) {
         Todo todo = table.setDone(before.id(), false);
-        trail.record(TeamworkRecords.TODOS.entry(TeamworkRecords.REOPENED, todo));
+        auditLog.record(TeamworkRecords.TODOS.entry(TeamworkRecords.REOPENED, todo));
         notices.withdraw(todo.path());
         colleagues.send("todo.assigned", todo.initiative(), Set.of(todo.assignee()), todo.title(), todo.path());
         return todo;

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
@@ -36,7 +36,7 @@ class TeamHandover {
     private final Initiatives initiatives;
     private final People people;
     private final Notices notices;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
     TeamHandover(
             Successors successors,
@@ -47,7 +47,7 @@ class TeamHandover {
             Initiatives initiatives,
             People people,
             Notices notices,
-            Trail trail) {
+            AuditLog auditLog) {
         this.successors = successors;
         this.todos = todos;
         this.tasks = tasks;
@@ -56,7 +56,7 @@ class TeamHandover {
         this.initiatives = initiatives;
         this.people = people;
         this.notices = notices;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     @EventListener
@@ -91,7 +91,7 @@ class TeamHandover {
     private void reassignTodos(UUID initiative, @Nullable UUID preferred) {
         successors.in(initiative, preferred, role -> true).ifPresent(handover -> {
             for (Todo todo : todos.reassign(initiative, handover.remaining(), handover.person())) {
-                trail.record(TeamworkRecords.TODOS.entry(TeamworkRecords.EDITED, todo));
+                auditLog.record(TeamworkRecords.TODOS.entry(TeamworkRecords.EDITED, todo));
                 notices.withdraw(todo.path());
             }
         });

@@ -2,7 +2,7 @@ package org.hito.workflow.teamwork;
 
 import java.time.LocalDate;
 import java.util.UUID;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentActor;
 import org.springframework.stereotype.Component;
@@ -12,13 +12,13 @@ import org.springframework.stereotype.Component;
 public class TodoWriter {
 
     private final TodoTable table;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private final CurrentActor actor;
     private final CommunityCalendar calendar;
 
-    TodoWriter(TodoTable table, Trail trail, CurrentActor actor, CommunityCalendar calendar) {
+    TodoWriter(TodoTable table, AuditLog auditLog, CurrentActor actor, CommunityCalendar calendar) {
         this.table = table;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.actor = actor;
         this.calendar = calendar;
     }
@@ -45,7 +45,7 @@ public class TodoWriter {
 
     Todo add(NewTodo values) {
         Todo todo = table.add(values);
-        trail.record(TeamworkRecords.TODOS.entry(TeamworkRecords.ADDED, todo));
+        auditLog.record(TeamworkRecords.TODOS.entry(TeamworkRecords.ADDED, todo));
         return todo;
     }
 }

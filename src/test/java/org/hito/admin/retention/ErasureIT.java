@@ -19,9 +19,9 @@ import java.util.UUID;
 import org.hito.assurance.proof.UnpackedProof;
 import org.hito.audit.AuditStream;
 import org.hito.audit.RecordCheck;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
-import org.hito.audit.TrailVerifier;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
+import org.hito.audit.AuditLogVerifier;
 import org.hito.council.round.CouncilScene;
 import org.hito.council.session.SessionClient;
 import org.hito.creation.phase.CreationScene;
@@ -64,10 +64,10 @@ class ErasureIT {
     PeopleRegister register;
 
     @Autowired
-    Trail trail;
+    AuditLog auditLog;
 
     @Autowired
-    TrailVerifier verifier;
+    AuditLogVerifier verifier;
 
     @Autowired
     RecordCheck records;
@@ -107,19 +107,19 @@ class ErasureIT {
         community.as(
                 admin,
                 () -> community.inTransaction(() -> {
-                    trail.record(TrailEntry.of(AuditStream.initiative(stage.initiative()), "task.claimed")
+                    auditLog.record(AuditEntry.of(AuditStream.initiative(stage.initiative()), "task.claimed")
                             .with("task", "none")
                             .with("note", "Lo dijo " + name + " el lunes.")
                             .with("lines", "Vino:\n" + name + "\n\"" + mail + "\"")
                             .with("choice", "stays as it is"));
-                    trail.record(TrailEntry.of(AuditStream.SYSTEM, "audit.read")
+                    auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "audit.read")
                             .with("path", "/audit/search?words=" + URLEncoder.encode(name, UTF_8))
                             .with("before", UriUtils.encode(mail, UTF_8)));
                     List.of("Con " + URLEncoder.encode(name, UTF_8), "{\"a\":\"Con:\\n" + name + "\\t" + mail + "\"}")
                             .forEach(it -> jdbc.sql("UPDATE initiative SET name = ? WHERE id = ?")
                                     .params(it, stage.initiative())
                                     .update());
-                    trail.record(TrailEntry.of(
+                    auditLog.record(AuditEntry.of(
                                     AuditStream.initiative(stage.initiative()), "initiative.registration-corrected")
                             .with("registeredName", "Sin nadie, " + mail));
                     jdbc.sql("UPDATE creation_registration SET corrected_by = ? WHERE initiative = ?")
@@ -143,7 +143,7 @@ class ErasureIT {
         community.as(
                 admin,
                 () -> community.inTransaction(() -> {
-                    trail.record(TrailEntry.of(AuditStream.SYSTEM, "audit.read").with("path", "/people?q=" + username));
+                    auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "audit.read").with("path", "/people?q=" + username));
                     return username;
                 }));
 

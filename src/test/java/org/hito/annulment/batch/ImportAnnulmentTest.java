@@ -13,8 +13,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.hito.audit.AuditStream;
 import org.hito.audit.RecordCheck;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.creation.phase.CreationScene;
 import org.hito.finance.MoneyScene;
 import org.hito.platform.Savepoints;
@@ -152,15 +152,15 @@ class ImportAnnulmentTest {
     @Test
     void aStepThatIsRolledBackLeavesNoAuditEntry() {
         CreationScene creation = scene.bean(CreationScene.class);
-        Trail trail = scene.bean(Trail.class);
-        Function<String, TrailEntry> entry =
-                event -> TrailEntry.of(AuditStream.initiative(scene.stage.initiative()), event);
+        AuditLog auditLog = scene.bean(AuditLog.class);
+        Function<String, AuditEntry> entry =
+                event -> AuditEntry.of(AuditStream.initiative(scene.stage.initiative()), event);
 
         creation.inTransaction(() -> {
-            trail.record(entry.apply("initiative.past-confirmed"));
+            auditLog.record(entry.apply("initiative.past-confirmed"));
             return assertThatThrownBy(() -> scene.bean(Savepoints.class).run(() -> {
-                        trail.record(entry.apply("initiative.past-refused"));
-                        scene.bean(Trail.EngineHistory.class).write();
+                        auditLog.record(entry.apply("initiative.past-refused"));
+                        scene.bean(AuditLog.EngineHistory.class).write();
                         throw new StateMoved("problem.not-found");
                     }))
                     .isInstanceOf(StateMoved.class);

@@ -14,9 +14,9 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Difference;
-import org.hito.audit.History.Place;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.History.EntryRef;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
@@ -42,7 +42,7 @@ class RedFlagsTest {
     CreationScene scene;
 
     @Autowired
-    Trail trail;
+    AuditLog auditLog;
 
     @Autowired
     CommunityCalendar calendar;
@@ -306,7 +306,7 @@ class RedFlagsTest {
         look.scanAll();
         assertThat(read(found(RedFlag.DATED_BACK), ".day")).containsExactly(day.toString());
         String stream = "initiative:" + stage.initiative();
-        assertThat(look.hidden()).extracting(Place::stream).doesNotContain(stream);
+        assertThat(look.hidden()).extracting(EntryRef::stream).doesNotContain(stream);
 
         jdbc.sql("DELETE FROM portfolio_clue WHERE stream = ?").param(stream).update();
         assertThat(hidden.others(null)).extracting(Difference::stream).contains(stream);
@@ -344,15 +344,15 @@ class RedFlagsTest {
         }
     }
 
-    private TrailEntry entry(String event) {
-        return TrailEntry.of(AuditStream.initiative(stage.initiative()), event);
+    private AuditEntry entry(String event) {
+        return AuditEntry.of(AuditStream.initiative(stage.initiative()), event);
     }
 
-    private void wrote(UUID person, TrailEntry entry) {
+    private void wrote(UUID person, AuditEntry entry) {
         scene.as(
                 person,
                 () -> scene.inTransaction(() -> {
-                    trail.record(entry);
+                    auditLog.record(entry);
                     return entry;
                 }));
     }

@@ -11,7 +11,7 @@ import java.util.UUID;
 import org.hito.audit.RecordAlarm;
 import org.hito.audit.RecordAlarms;
 import org.hito.audit.RecordCheck;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.audit.record.Baseline;
 import org.hito.audit.record.RecordTypes;
 import org.hito.creation.phase.CreationScene;
@@ -47,7 +47,7 @@ class RecordAlarmsTest {
     DecideSettings settings;
 
     @Autowired
-    Trail trail;
+    AuditLog auditLog;
 
     @Autowired
     JdbcTemplate jdbc;
@@ -134,7 +134,7 @@ class RecordAlarmsTest {
         assertThat(forgedSettings()).as("the baseline has run at the start").containsExactly("REGION");
 
         scene.inTransaction(() -> {
-            types.all(Baseline.class).forEach(it -> it.entries().get().forEach(trail::record));
+            types.all(Baseline.class).forEach(it -> it.entries().get().forEach(auditLog::record));
             return true;
         });
 

@@ -11,7 +11,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.hito.assurance.proof.UnpackedProof.Verdict;
-import org.hito.audit.AnotherCopy;
+import org.hito.audit.SecondInstance;
 import org.hito.audit.Checkpoints;
 import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationScene;
@@ -51,7 +51,7 @@ class ProofAmongCheckpointsTest {
 
     @Test
     void a_decision_fits_after_many_checkpoints_of_two_copies() throws Exception {
-        AnotherCopy another = new AnotherCopy(folder.resolve("another"), database);
+        SecondInstance another = new SecondInstance(folder.resolve("another"), database);
         Stage stage = scene.registered();
         scene.workUntilNothingWaits(stage);
         checkpoints.make();

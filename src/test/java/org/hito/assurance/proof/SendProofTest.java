@@ -9,14 +9,14 @@ import static org.mockito.Mockito.when;
 
 import java.io.OutputStream;
 import org.hito.assurance.proof.Proofs.Proof;
-import org.hito.audit.ReadingTrail;
+import org.hito.audit.AuditReadFilter;
 import org.junit.jupiter.api.Test;
 import org.springframework.mock.web.MockHttpServletResponse;
 
 /** Checks that a proof is sent completely or not at all. */
 class SendProofTest {
 
-    private final SendProof send = new SendProof(mock(ReadingTrail.class));
+    private final SendProof send = new SendProof(mock(AuditReadFilter.class));
     private final Proof proof = mock(Proof.class);
     private final MockHttpServletResponse response = new MockHttpServletResponse();
 

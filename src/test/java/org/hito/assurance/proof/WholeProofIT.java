@@ -16,7 +16,7 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import org.hito.assurance.proof.UnpackedProof.Verdict;
 import org.hito.audit.Checkpoints;
-import org.hito.audit.SeenCheckpoint;
+import org.hito.audit.ExportedCheckpoint;
 import org.hito.identity.People;
 import org.hito.platform.Actor;
 import org.hito.platform.CurrentActor;
@@ -148,7 +148,7 @@ class WholeProofIT {
         assertThat(unknown.exit()).isEqualTo(2);
         assertThat(unknown.says()).contains("Everything fits", "CANNOT TELL").doesNotContain("WRONG");
 
-        SeenCheckpoint kept =
+        ExportedCheckpoint kept =
                 checkpoints.numbered(checkpoints.covering(Map.of("system", 1L)).get(0));
         Path file = Files.writeString(folder.resolve("kept.json"), kept.content());
         Verdict compared = proof.verify(printed.replaceFirst(".* ", ""), file.toString());

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.HistoryEntry;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditEntry;
 import org.hito.platform.Actor;
 import org.junit.jupiter.api.Test;
 
@@ -36,7 +36,7 @@ class RecordTypeTest {
 
     @Test
     void anEntryHasTheAuditedFieldsAsJsonValues() {
-        TrailEntry entry = VISIT.entry("test.visited", visit);
+        AuditEntry entry = VISIT.entry("test.visited", visit);
 
         assertThat(entry.stream()).isEqualTo(AuditStream.initiative(visit.initiative()));
         assertThat(entry.data())

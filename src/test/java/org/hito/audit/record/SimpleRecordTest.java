@@ -9,7 +9,7 @@ import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Difference;
 import org.hito.audit.RecordCheck;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.testing.HitoTest;
@@ -47,13 +47,13 @@ class SimpleRecordTest {
     CreationScene scene;
 
     @Autowired
-    Trail trail;
+    AuditLog auditLog;
 
     @Autowired
-    Trail.EngineHistory pending;
+    AuditLog.EngineHistory pending;
 
     @Autowired
-    TrailedRows rows;
+    AuditedRows rows;
 
     @Autowired
     JdbcClient jdbc;
@@ -112,7 +112,7 @@ class SimpleRecordTest {
     }
 
     private void log(Notice notice) {
-        trail.record(NOTICE.entry(EVENT, notice));
+        auditLog.record(NOTICE.entry(EVENT, notice));
         pending.write();
     }
 

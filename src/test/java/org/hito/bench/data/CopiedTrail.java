@@ -10,7 +10,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.hito.audit.TrailLinks;
+import org.hito.audit.AuditLogLinks;
 import org.hito.audit.commit.CheckpointKey;
 import org.hito.audit.commit.Commit;
 import org.postgresql.PGConnection;
@@ -103,8 +103,8 @@ final class CopiedTrail {
         try (LargeData.Rows to = new LargeData.Rows(copy, columns)) {
             each(shared, (stream, seq, number, entry) -> {
                 byte[] before = heads.getOrDefault(stream, shared.getOrDefault(stream, Head.NONE)).hash;
-                String leaf = TrailLinks.leaf(entry.leaf.of(number), stream, seq, entry.salt, entry.data.of(number));
-                byte[] hash = TrailLinks.link(before, leaf);
+                String leaf = AuditLogLinks.leaf(entry.leaf.of(number), stream, seq, entry.salt, entry.data.of(number));
+                byte[] hash = AuditLogLinks.link(before, leaf);
                 heads.put(stream, new Head(seq, hash));
                 to.next().append(stream).append('\t').append(seq).append('\t').append(entry.columns);
                 to.next().append(Line.escaped(leaf)).append('\t');

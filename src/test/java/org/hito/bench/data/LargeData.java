@@ -13,7 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.hito.audit.TrailLinks;
+import org.hito.audit.AuditLogLinks;
 import org.hito.audit.commit.CheckpointKey;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
@@ -167,7 +167,7 @@ public final class LargeData {
                     String text = Line.plain(cell);
                     words.addDigestOf(text);
                     if (text.startsWith("{")) {
-                        TrailLinks.members(text).forEach(words::addDigestOf);
+                        AuditLogLinks.members(text).forEach(words::addDigestOf);
                     }
                 }
             }

@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import org.hito.audit.Checkpoints;
 import org.hito.audit.RecordCheck;
-import org.hito.audit.TrailVerifier;
-import org.hito.audit.TrailVerifier.Verdict;
+import org.hito.audit.AuditLogVerifier;
+import org.hito.audit.AuditLogVerifier.Verdict;
 import org.hito.testing.DemoTest;
 import org.hito.testing.Depth;
 import org.hito.testing.TestPostgres;
@@ -36,7 +36,7 @@ class LargeDataIT {
     RecordCheck records;
 
     @Autowired
-    TrailVerifier verifier;
+    AuditLogVerifier verifier;
 
     @Autowired
     Checkpoints checkpoints;

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.Supplier;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.council.body.BodyKind;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.Paper;
@@ -42,7 +42,7 @@ public class CouncilScene {
     private final RoundTable rounds;
     private final CastBallot castBallot;
     private final ApplicationEventPublisher events;
-    private final Trail trail;
+    private final AuditLog auditLog;
 
     public CouncilScene(
             Community community,
@@ -53,7 +53,7 @@ public class CouncilScene {
             RoundTable rounds,
             CastBallot castBallot,
             ApplicationEventPublisher events,
-            Trail trail) {
+            AuditLog auditLog) {
         this.community = community;
         this.jdbc = jdbc;
         this.openItem = openItem;
@@ -62,7 +62,7 @@ public class CouncilScene {
         this.rounds = rounds;
         this.castBallot = castBallot;
         this.events = events;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     /** @param members the first one chairs */
@@ -166,7 +166,7 @@ public class CouncilScene {
                                     "INSERT INTO initiative_member (initiative, person, role, since) VALUES (?, ?, 'SECRETARY', now())")
                             .params(scene.initiative(), secretary)
                             .update();
-                    trail.record(TrailEntry.of(AuditStream.initiative(scene.initiative()), "initiative.team-joined")
+                    auditLog.record(AuditEntry.of(AuditStream.initiative(scene.initiative()), "initiative.team-joined")
                             .with("person", secretary.toString())
                             .with("role", "SECRETARY")
                             .with("team", team(scene.initiative()))

@@ -13,7 +13,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.hito.audit.AuditStream;
-import org.hito.audit.TrailVerifier;
+import org.hito.audit.AuditLogVerifier;
 import org.hito.council.round.CouncilScene.Before;
 import org.hito.council.rule.Outcome;
 import org.hito.council.rule.Rules;
@@ -48,7 +48,7 @@ class RoundRaceTest {
     MyTasks myTasks;
 
     @Autowired
-    TrailVerifier verifier;
+    AuditLogVerifier verifier;
 
     @Autowired
     JsonMapper json;

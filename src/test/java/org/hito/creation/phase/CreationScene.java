@@ -7,8 +7,8 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.BodyKind;
 import org.hito.council.body.Position;
@@ -57,7 +57,7 @@ public class CreationScene {
     private final MyTasks tasks;
     private final HandleTask handle;
     private final CompleteTask complete;
-    private final Trail trail;
+    private final AuditLog auditLog;
     private @Nullable UUID council;
 
     CreationScene(
@@ -72,7 +72,7 @@ public class CreationScene {
             MyTasks tasks,
             HandleTask handle,
             CompleteTask complete,
-            Trail trail) {
+            AuditLog auditLog) {
         this.community = community;
         this.jdbc = jdbc;
         this.bodies = bodies;
@@ -84,7 +84,7 @@ public class CreationScene {
         this.tasks = tasks;
         this.handle = handle;
         this.complete = complete;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     /** A director has just registered an initiative. */
@@ -111,8 +111,8 @@ public class CreationScene {
             return it;
         });
         if (!council.equals(before)) {
-            trail.record(InitiativeBodies.told(
-                    TrailEntry.of(AuditStream.initiative(initiative), "council.body-named")
+            auditLog.record(InitiativeBodies.told(
+                    AuditEntry.of(AuditStream.initiative(initiative), "council.body-named")
                             .with("body", council.toString())
                             .with("name", "Consejo Promotor")
                             .with("bodyKind", BodyKind.PROMOTER_COUNCIL.name()),

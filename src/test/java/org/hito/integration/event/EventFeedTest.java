@@ -21,7 +21,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hito.audit.AuditOutbox;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.RecordTypes;
 import org.hito.council.rule.Vote;
@@ -61,7 +61,7 @@ class EventFeedTest {
     RecordTypes records;
 
     @Autowired
-    Trail.EngineHistory log;
+    AuditLog.EngineHistory log;
 
     @Autowired
     TransactionTemplate transaction;

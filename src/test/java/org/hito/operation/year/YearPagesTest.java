@@ -7,7 +7,7 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.List;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.command.Commands;
 import org.hito.command.SentAct;
 import org.hito.command.Target;
@@ -55,7 +55,7 @@ class YearPagesTest {
     JdbcClient jdbc;
 
     @Autowired
-    Trail trail;
+    AuditLog auditLog;
 
     @Test
     void the_life_of_an_initiative_leads_to_its_years_also_when_it_is_over() {
@@ -111,7 +111,7 @@ class YearPagesTest {
                 stage.director(),
                 () -> scene.inTransaction(() -> {
                     Year approved = years.change(year.id(), it -> it.decided(Outcome.APPROVED, null, it.begunAt()));
-                    trail.record(YearTrail.standing(approved, "operation.year-decided")
+                    auditLog.record(YearTrail.standing(approved, "operation.year-decided")
                             .with("outcome", "APPROVED"));
                     return approved;
                 }));

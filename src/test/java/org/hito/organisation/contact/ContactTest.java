@@ -12,7 +12,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.audit.AuditStream;
 import org.hito.audit.SealedValues;
-import org.hito.audit.TrailVerifier;
+import org.hito.audit.AuditLogVerifier;
 import org.hito.creation.phase.CreationScene;
 import org.hito.organisation.register.ActorFacts;
 import org.hito.organisation.register.ActorKind;
@@ -50,7 +50,7 @@ class ContactTest {
     ActorRegister register;
 
     @Autowired
-    TrailVerifier verifier;
+    AuditLogVerifier verifier;
 
     @Autowired
     JdbcClient jdbc;

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.hito.audit.AuditStream;
-import org.hito.audit.TrailVerifier;
+import org.hito.audit.AuditLogVerifier;
 import org.hito.creation.phase.CreationScene;
 import org.hito.platform.TaxId;
 import org.hito.testing.Answer;
@@ -45,7 +45,7 @@ class EnrolmentWebTest extends HonestActs {
     CreationScene scene;
 
     @Autowired
-    TrailVerifier verifier;
+    AuditLogVerifier verifier;
 
     @Autowired
     Enrolments enrolments;

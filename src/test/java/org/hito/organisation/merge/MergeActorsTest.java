@@ -15,7 +15,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.hito.audit.AuditStream;
-import org.hito.audit.TrailVerifier;
+import org.hito.audit.AuditLogVerifier;
 import org.hito.audit.record.Aspect.OrganisationColumn;
 import org.hito.creation.phase.CreationScene;
 import org.hito.initiative.FirmsOfCluster;
@@ -67,7 +67,7 @@ class MergeActorsTest extends HonestActs {
     ActorRegister register;
 
     @Autowired
-    TrailVerifier verifier;
+    AuditLogVerifier verifier;
 
     @Autowired
     JdbcClient jdbc;

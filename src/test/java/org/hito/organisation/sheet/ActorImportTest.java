@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.hito.audit.AuditStream;
-import org.hito.audit.TrailVerifier;
+import org.hito.audit.AuditLogVerifier;
 import org.hito.platform.PlainName;
 import org.hito.platform.TaxId;
 import org.hito.spreadsheet.file.SheetReader;
@@ -59,7 +59,7 @@ class ActorImportTest {
     ImportProgress progress;
 
     @Autowired
-    TrailVerifier verifier;
+    AuditLogVerifier verifier;
 
     @Test
     void five_thousand_lines_of_which_thirty_seven_are_wrong_come_in_as_a_whole_or_not_at_all() {

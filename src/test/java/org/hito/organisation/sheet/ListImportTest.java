@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.hito.audit.AuditStream;
-import org.hito.audit.TrailVerifier;
+import org.hito.audit.AuditLogVerifier;
 import org.hito.creation.phase.CreationScene;
 import org.hito.finance.MoneyScene;
 import org.hito.organisation.register.ActorKind;
@@ -39,7 +39,7 @@ class ListImportTest {
     CreationScene creation;
 
     @Autowired
-    TrailVerifier verifier;
+    AuditLogVerifier verifier;
 
     @Autowired
     JdbcClient jdbc;

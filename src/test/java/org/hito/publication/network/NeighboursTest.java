@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.hito.audit.Trail;
+import org.hito.audit.AuditLog;
 import org.hito.command.Commands;
 import org.hito.command.Target;
 import org.hito.identity.People;
@@ -61,7 +61,7 @@ class NeighboursTest {
     People people;
 
     @Autowired
-    Trail trail;
+    AuditLog auditLog;
 
     @Autowired
     TransactionTemplate transaction;
@@ -92,7 +92,7 @@ class NeighboursTest {
         });
         server.start();
         GuardedHttp any = new GuardedHttp(new AddressGuard(true));
-        neighbours = new Neighbours(table, new AskCommunity(any, shape), people, trail, transaction, clock);
+        neighbours = new Neighbours(table, new AskCommunity(any, shape), people, auditLog, transaction, clock);
         admin = community.person("admin", "ADMINISTRATOR");
     }
 

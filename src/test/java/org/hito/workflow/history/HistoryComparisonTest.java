@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import java.util.List;
 import java.util.Map;
-import org.hito.audit.History.Place;
-import org.hito.audit.Trail.EngineRow;
+import org.hito.audit.History.EntryRef;
+import org.hito.audit.AuditLog.EngineRow;
 import org.hito.workflow.history.LoggedHistory.Logged;
 import org.junit.jupiter.api.Test;
 
@@ -32,7 +32,7 @@ class HistoryComparisonTest {
                         HistoryMismatch::logged,
                         HistoryMismatch::stored,
                         HistoryMismatch::entry)
-                .containsExactly(tuple("ended", FRIDAY, MONDAY, new Place("body:1", 4)));
+                .containsExactly(tuple("ended", FRIDAY, MONDAY, new EntryRef("body:1", 4)));
     }
 
     @Test

@@ -12,7 +12,7 @@ import org.hito.assurance.analysis.RedFlag;
 import org.hito.assurance.analysis.RedFlags;
 import org.hito.assurance.analysis.RedFlags.Firm;
 import org.hito.assurance.analysis.RedFlags.FlaggedEntry;
-import org.hito.audit.ReadingTrail;
+import org.hito.audit.AuditReadFilter;
 import org.hito.history.InitiativeHistory.Told;
 import org.hito.history.TrailNames;
 import org.hito.history.web.EntryJson;
@@ -76,7 +76,7 @@ class RedFlagPages {
     private final RedFlags redFlags;
     private final TrailNames names;
     private final AuditedCsvDownload sheets;
-    private final ReadingTrail reading;
+    private final AuditReadFilter reading;
     private final CommunityCalendar calendar;
     private final MessageSource messages;
 
@@ -84,7 +84,7 @@ class RedFlagPages {
             RedFlags redFlags,
             TrailNames names,
             AuditedCsvDownload sheets,
-            ReadingTrail reading,
+            AuditReadFilter reading,
             CommunityCalendar calendar,
             MessageSource messages) {
         this.messages = messages;

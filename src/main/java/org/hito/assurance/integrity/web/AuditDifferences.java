@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.hito.audit.Difference;
-import org.hito.audit.History.Place;
+import org.hito.audit.History.EntryRef;
 import org.hito.audit.RecordAlarm;
 import org.hito.audit.RecordCheck;
 import org.hito.audit.record.KnownDifferences;
@@ -105,8 +105,8 @@ public class AuditDifferences {
                 .limit(MOST)
                 .toList();
         boolean audits = isAuditor();
-        Map<Place, Told> said = audits ? words.said(first) : Map.of();
-        Set<Place> spoiled = words.spoiled(first.stream()
+        Map<EntryRef, Told> said = audits ? words.said(first) : Map.of();
+        Set<EntryRef> spoiled = words.spoiled(first.stream()
                 .filter(it -> it.seq() > 0)
                 .map(DifferenceWords::place)
                 .toList());

@@ -7,8 +7,8 @@ import java.time.OffsetDateTime;
 import java.util.List;
 import org.hito.assurance.integrity.Integrity;
 import org.hito.audit.Difference;
-import org.hito.audit.TrailVerifier;
-import org.hito.audit.TrailVerifier.Flaw;
+import org.hito.audit.AuditLogVerifier;
+import org.hito.audit.AuditLogVerifier.Flaw;
 import org.hito.platform.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +25,7 @@ record VerdictJson(
         String stream,
         long entries,
         boolean whole,
-        List<TrailVerifier.Problem> problems,
+        List<AuditLogVerifier.Problem> problems,
         List<ResolvedProblem> mended,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<Difference> differences,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable OffsetDateTime stepsProvenSince) {
@@ -38,7 +38,7 @@ record VerdictJson(
     record ResolvedProblem(long seq, Flaw flaw, OffsetDateTime found, @Nullable OffsetDateTime mended) {}
 
     static VerdictJson of(Integrity integrity, CommunityCalendar calendar) {
-        TrailVerifier.Verdict chain = integrity.chain();
+        AuditLogVerifier.Verdict chain = integrity.chain();
         Instant since = integrity.stepsProvenSince();
         return new VerdictJson(
                 chain.stream(),

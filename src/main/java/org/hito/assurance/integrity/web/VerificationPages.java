@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.hito.assurance.integrity.Integrity;
 import org.hito.assurance.integrity.IntegrityCheck;
-import org.hito.audit.TrailAlarm;
-import org.hito.audit.TrailVerifier.Verdict;
-import org.hito.audit.record.SearchCheck;
+import org.hito.audit.AuditLogAlarm;
+import org.hito.audit.AuditLogVerifier.Verdict;
+import org.hito.audit.record.SearchIndexCheck;
 import org.hito.history.DifferenceWords;
 import org.hito.initiative.InitiativeFrame;
 import org.hito.initiative.InitiativeFrames;
@@ -24,9 +24,9 @@ class VerificationPages {
     private final IntegrityCheck check;
     private final InitiativeFrames frames;
     private final DifferenceWords words;
-    private final SearchCheck search;
+    private final SearchIndexCheck search;
 
-    VerificationPages(IntegrityCheck check, InitiativeFrames frames, DifferenceWords words, SearchCheck search) {
+    VerificationPages(IntegrityCheck check, InitiativeFrames frames, DifferenceWords words, SearchIndexCheck search) {
         this.check = check;
         this.frames = frames;
         this.words = words;
@@ -47,7 +47,7 @@ class VerificationPages {
     @GetMapping("/audit/verification")
     String everything(Model model) {
         // read first: what this check repairs is listed as a difference, not as repaired
-        List<TrailAlarm> repaired = search.mended();
+        List<AuditLogAlarm> repaired = search.resolvedAlarms();
         IntegrityCheck.Everything result = check.everything();
         List<Verdict> chains = result.chains();
         model.addAttribute("verdicts", chains);

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
-import org.hito.audit.ReadingTrail;
-import org.hito.audit.ReadingTrail.Export;
+import org.hito.audit.AuditReadFilter;
+import org.hito.audit.AuditReadFilter.Export;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.platform.Actor;
@@ -47,13 +47,13 @@ class AccessLog {
 
     private final Map<Fragment, Instant> loggedFragments = new ConcurrentHashMap<>();
 
-    private final ReadingTrail trail;
+    private final AuditReadFilter auditLog;
     private final CurrentActor currentActor;
     private final People people;
     private final Clock clock;
 
-    AccessLog(ReadingTrail trail, CurrentActor currentActor, People people, Clock clock) {
-        this.trail = trail;
+    AccessLog(AuditReadFilter auditLog, CurrentActor currentActor, People people, Clock clock) {
+        this.auditLog = auditLog;
         this.currentActor = currentActor;
         this.people = people;
         this.clock = clock;
@@ -69,9 +69,9 @@ class AccessLog {
         String type = Objects.requireNonNullElse(response.getContentType(), "").replaceFirst(";.*", "");
         String disposition = response.getHeader(HttpHeaders.CONTENT_DISPOSITION);
         String file = disposition == null ? null : fileName(disposition);
-        Optional<Export> described = trail.describedExport(request);
+        Optional<Export> described = auditLog.describedExport(request);
         if (described.isPresent() || file != null || DOCUMENTS.containsKey(type)) {
-            trail.logExport(described.orElseGet(() -> new Export(address(request), format(file, type))), file);
+            auditLog.logExport(described.orElseGet(() -> new Export(address(request), format(file, type))), file);
         } else if (request.getMethod().equals("GET")
                 && !DECORATION.matcher(type).find()
                 && people.current().has(Role.AUDITOR)) {
@@ -82,14 +82,14 @@ class AccessLog {
     private void read(HttpServletRequest request) {
         String address = address(request);
         if (request.getHeader("HX-Request") == null || request.getHeader("HX-Boosted") != null) {
-            trail.logRead(address);
+            auditLog.logRead(address);
             return;
         }
         Instant now = clock.instant();
         loggedFragments.values().removeIf(it -> it.plus(SAME_FRAGMENT).isBefore(now));
         Fragment fragment = new Fragment(currentActor.person(), address);
         if (!loggedFragments.containsKey(fragment)) {
-            trail.logRead(address);
+            auditLog.logRead(address);
             loggedFragments.put(fragment, now);
         }
     }

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.hito.assurance.search.AuditSearch;
-import org.hito.audit.ReadingTrail;
+import org.hito.audit.AuditReadFilter;
 import org.hito.history.EntryFacts;
 import org.hito.history.InitiativeHistory.Told;
 import org.hito.history.TrailNames;
@@ -41,7 +41,7 @@ class AuditSearchExport {
     private final AuditSearch search;
     private final EntryFacts facts;
     private final TrailNames names;
-    private final ReadingTrail reading;
+    private final AuditReadFilter reading;
     private final CommunityCalendar calendar;
     private final MessageSource texts;
     private final EntriesAsJson entries;
@@ -50,7 +50,7 @@ class AuditSearchExport {
             AuditSearch search,
             EntryFacts facts,
             TrailNames names,
-            ReadingTrail reading,
+            AuditReadFilter reading,
             CommunityCalendar calendar,
             MessageSource texts,
             EntriesAsJson entries) {

@@ -13,7 +13,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.audit.ReadingTrail;
+import org.hito.audit.AuditReadFilter;
 import org.hito.audit.record.LiveTables;
 import org.hito.integration.table.TableCatalogue;
 import org.hito.integration.table.TableDescription;
@@ -49,14 +49,14 @@ class TableApi {
     private final LiveTables tables;
     private final TableCatalogue catalogue;
     private final TableReader reader;
-    private final ReadingTrail log;
+    private final AuditReadFilter log;
     private final CommunityCalendar calendar;
 
     TableApi(
             LiveTables tables,
             TableCatalogue catalogue,
             TableReader reader,
-            ReadingTrail log,
+            AuditReadFilter log,
             CommunityCalendar calendar) {
         this.tables = tables;
         this.catalogue = catalogue;

@@ -1,0 +1,42 @@
+package org.hito.audit;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.util.Collections;
+import org.erdtman.jcs.JsonCanonicalizer;
+import org.hito.platform.Sha256;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.ObjectMapper;
+
+/** Computes the hashes of the audit chain: {@code hash = SHA-256(prev || canonical JSON of the leaf)}, RFC 8785. */
+final class HashChain {
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private HashChain() {}
+
+    static String canonical(Object value) {
+        try {
+            return new JsonCanonicalizer(JSON.writeValueAsString(value)).getEncodedString();
+        } catch (IOException e) {
+            throw new IllegalArgumentException("Not canonical JSON: " + value, e);
+        }
+    }
+
+    /** The canonical JSON of a value of any type. The library accepts only objects and arrays. */
+    static String canonicalValue(@Nullable Object value) {
+        String list = canonical(Collections.singletonList(value));
+        return list.substring(1, list.length() - 1);
+    }
+
+    static byte[] link(byte[] previous, String canonicalLeaf) {
+        MessageDigest digest = Sha256.digest();
+        digest.update(previous);
+        return digest.digest(canonicalLeaf.getBytes(StandardCharsets.UTF_8));
+    }
+
+    static byte[] commitment(byte[] salt, String canonicalData) {
+        return link(salt, canonicalData);
+    }
+}

@@ -1,0 +1,31 @@
+package org.hito.audit;
+
+import java.util.Collection;
+
+/** Computes the audit log's hashes, for tests that build a whole log at once. */
+public final class AuditLogLinks {
+
+    private static final String END = "\"seq\":";
+
+    private AuditLogLinks() {}
+
+    /**
+     * The leaf of another entry that says the same.
+     *
+     * @param leaf in its canonical form, which ends in number, stream and commitment
+     */
+    public static String leaf(String leaf, String stream, long seq, byte[] salts, String data) {
+        return leaf.substring(0, leaf.lastIndexOf(END))
+                + "\"seq\":%d,\"stream\":\"%s\",\"values\":\"%s\"}"
+                        .formatted(seq, stream, SaltedValues.commitment(salts, JsonMembers.of(data)));
+    }
+
+    /** Values of the members of an object, as they are written. */
+    public static Collection<String> members(String json) {
+        return JsonMembers.of(json).values();
+    }
+
+    public static byte[] link(byte[] previous, String leaf) {
+        return HashChain.link(previous, leaf);
+    }
+}

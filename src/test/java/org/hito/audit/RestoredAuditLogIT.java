@@ -1,0 +1,213 @@
+package org.hito.audit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.sql.SQLException;
+import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
+import org.hito.platform.backup.BackupContents;
+import org.hito.platform.backup.BackupFailed;
+import org.hito.platform.backup.BackupFile;
+import org.hito.platform.backup.LoadBackup;
+import org.hito.platform.backup.OwnedDatabase;
+import org.hito.platform.backup.TakeBackup;
+import org.hito.testing.TestPostgres;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+
+/** Checks that a backup taken under load restores an audit log that matches its checkpoints and records the restore. */
+class RestoredAuditLogIT {
+
+    @TempDir
+    Path data;
+
+    @TempDir
+    Path other;
+
+    private final AuditStream stream = AuditStream.initiative(UUID.randomUUID());
+    private TamperableAuditLog auditLog;
+
+    @BeforeEach
+    void begin() {
+        auditLog = new TamperableAuditLog(data);
+        // many others, so that most checkpoints build upon an earlier one
+        auditLog.record(IntStream.range(0, 40)
+                .mapToObj(i -> AuditStream.initiative(UUID.randomUUID()))
+                .toList());
+        auditLog.record(stream, "one", "two");
+        auditLog.checkpoint();
+    }
+
+    @AfterEach
+    void end() {
+        auditLog.close();
+    }
+
+    @Test
+    void a_backup_made_under_load_fits_and_names_what_was_lost() throws Exception {
+        Path file = other.resolve("backup.zip");
+        BackupContents contents = whileOthersWrite(() -> new TakeBackup(auditLog.owned(), data).to(file));
+        auditLog.record(stream, "later", "later", "later");
+        long last = auditLog.checkpoint().number();
+        long then = auditLog.heads().get(stream.name()).seq();
+
+        OwnedDatabase empty = empty();
+        try (BackupFile backup = BackupFile.open(file)) {
+            new LoadBackup(empty).from(backup);
+            backup.unpackCheckpoints(other);
+        }
+        var source = new DriverManagerDataSource(empty.url(), empty.owner(), empty.password());
+        RestoredAuditLog restored = new RestoredAuditLog(other, source, data);
+
+        assertThat(restored.broken()).isEmpty();
+        RestoredAuditLog.Lost lost = restored.tell(contents.at(), contents.checkpoint(), "root", false);
+        assertThat(isHeld(empty)).isTrue();
+        long back = new ContinuityCheck(new org.springframework.jdbc.core.JdbcTemplate(source), json())
+                .heads()
+                .get(stream.name())
+                .seq();
+        assertThat(lost).isEqualTo(new RestoredAuditLog.Lost(then - back, 1));
+        assertThat(lost.entries()).isGreaterThanOrEqualTo(3);
+        assertThat(restored.broken()).as("going back is no alarm").isEmpty();
+        assertThat(CheckpointFiles.newestFirst(other.resolve("checkpoints")))
+                .extracting(it -> Long.parseLong(it.getFileName().toString().replace(".json", "")))
+                .as("numbers are given once")
+                .contains(contents.checkpoint())
+                .allMatch(it -> it <= contents.checkpoint() || it > last)
+                .anyMatch(it -> it > last);
+        assertThat(new Restorations(
+                                new org.springframework.jdbc.core.JdbcTemplate(source),
+                                json(),
+                                java.time.Clock.systemUTC())
+                        .recent())
+                .singleElement()
+                .satisfies(it -> {
+                    assertThat(it.backup()).isEqualTo(contents.at());
+                    assertThat(it.lost()).isEqualTo(lost.entries());
+                });
+    }
+
+    @Test
+    void a_second_copy_joins_when_it_is_new_and_after_a_restore(@TempDir Path second) throws Exception {
+        assertThat(auditLog.copy(second).alarms())
+                .as("an empty folder looks like a lost one")
+                .isNotEmpty();
+        org.springframework.util.FileSystemUtils.deleteRecursively(second.resolve("checkpoints"));
+        assertThat(join(second, auditLog.owned())).isPresent();
+        assertThat(auditLog.copy(second).alarms()).isEmpty();
+        assertThat(join(second, auditLog.owned())).as("it is in already").isEmpty();
+
+        Path file = other.resolve("backup.zip");
+        new TakeBackup(auditLog.owned(), data).to(file);
+        auditLog.record(stream, "later", "later");
+        auditLog.copy(second);
+        OwnedDatabase empty = empty();
+        try (BackupFile backup = BackupFile.open(file)) {
+            new LoadBackup(empty).from(backup);
+            backup.unpackCheckpoints(other);
+            new RestoredAuditLog(other, source(empty), data)
+                    .tell(backup.contents().at(), backup.contents().checkpoint(), "root", true);
+        }
+        assertThat(isHeld(empty)).as("restored with --live").isFalse();
+        assertThat(TamperableAuditLog.copy(second, source(empty)).alarms())
+                .as("it saw what is lost")
+                .isNotEmpty();
+
+        assertThat(join(second, empty).orElseThrow().aside()).isPositive();
+        assertThat(TamperableAuditLog.copy(second, source(empty)).alarms()).isEmpty();
+        assertThat(join(second, empty)).isEmpty();
+    }
+
+    private static java.util.Optional<JoinInstance.Joined> join(Path folder, OwnedDatabase database) {
+        return new JoinInstance(folder, source(database)).join("root");
+    }
+
+    private static boolean isHeld(OwnedDatabase database) {
+        MessageHold hold = new MessageHold(JdbcClient.create(source(database)), entry -> {});
+        hold.afterSingletonsInstantiated();
+        return hold.isActive();
+    }
+
+    private static DriverManagerDataSource source(OwnedDatabase database) {
+        return new DriverManagerDataSource(database.url(), database.owner(), database.password());
+    }
+
+    @Test
+    void only_its_owner_reads_it_and_only_an_empty_database_takes_it() throws Exception {
+        Path file = other.resolve("backup.zip");
+        new TakeBackup(auditLog.owned(), data).to(file);
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                .isEqualTo("rw-------");
+        try (BackupFile backup = BackupFile.open(file)) {
+            assertThatThrownBy(() -> new LoadBackup(auditLog.owned()).from(backup))
+                    .isInstanceOf(BackupFailed.class)
+                    .hasMessageContaining("is not empty");
+        }
+    }
+
+    @Test
+    void a_file_that_is_none_is_named() throws Exception {
+        Path text = Files.writeString(other.resolve("notes.zip"), "no backup");
+        assertThatThrownBy(() -> BackupFile.open(text)).hasMessageContaining("is no backup of Hito");
+        assertThatThrownBy(() -> BackupFile.open(other.resolve("none.zip"))).hasMessageContaining("There is no backup");
+    }
+
+    @Test
+    void a_file_of_a_newer_version_names_it() throws Exception {
+        auditLog.asOwner(
+                "INSERT INTO flyway_schema_history (installed_rank, version, description, type, script, installed_by, execution_time, success)"
+                        + " VALUES (9999, '9999', 'later', 'SQL', 'V9999__later.sql', 'x', 1, true)");
+        Path file = other.resolve("backup.zip");
+        new TakeBackup(auditLog.owned(), data).to(file);
+        assertThatThrownBy(() -> BackupFile.open(file))
+                .isInstanceOf(BackupFailed.class)
+                .hasMessageContaining("this is the older");
+    }
+
+    private BackupContents whileOthersWrite(java.util.function.Supplier<BackupContents> work) throws Exception {
+        AtomicBoolean done = new AtomicBoolean();
+        CountDownLatch begun = new CountDownLatch(3);
+        Thread[] writers = IntStream.range(0, 3)
+                .mapToObj(i -> new Thread(() -> {
+                    for (int n = 0; !done.get(); n++) {
+                        auditLog.record(stream, "at-once");
+                        if (n % 5 == i) {
+                            auditLog.checkpoint();
+                        }
+                        begun.countDown();
+                    }
+                }))
+                .toArray(Thread[]::new);
+        for (Thread writer : writers) {
+            writer.start();
+        }
+        begun.await();
+        try {
+            return work.get();
+        } finally {
+            done.set(true);
+            for (Thread writer : writers) {
+                writer.join();
+            }
+        }
+    }
+
+    private static OwnedDatabase empty() throws SQLException {
+        TestPostgres.Database database = TestPostgres.empty();
+        return new OwnedDatabase(database.url(), database.owner(), database.ownerPassword(), database.application());
+    }
+
+    private static tools.jackson.databind.json.JsonMapper json() {
+        return tools.jackson.databind.json.JsonMapper.builder().build();
+    }
+}
