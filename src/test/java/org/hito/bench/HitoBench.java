@@ -59,7 +59,7 @@ class HitoBench {
         Table table = new Table(Path.of("target", "bench.md"));
         table.note("First start, which plays the demonstration: %s. Large data: %d times the demonstration."
                 .formatted(Row.seconds(firstStart.toNanos()), TIMES));
-        List<Exception> failures = new AllAims(table, SMALL, FULL, LARGE).measure();
+        List<Exception> failures = new AllBenchmarks(table, SMALL, FULL, LARGE).measure();
         System.out.println(table.text());
         assertThat(failures).isEmpty();
     }

@@ -88,15 +88,15 @@ public final class LargeData {
         boolean whole = columns.isEmpty();
         List<Line> all = new ArrayList<>();
         for (Table table : Catalogue.read(database)) {
-            if (whole && !table.isOneOf(CopiedTrail.TABLES)) {
+            if (whole && !table.isOneOf(CopiedAuditLog.TABLES)) {
                 all.addAll(read(table, ""));
             } else if (table.isOneOf(columns.keySet())) {
                 all.addAll(read(table, " WHERE %s = '%s'".formatted(columns.get(table.plainName()), id)));
             }
         }
-        Belongings belongings = whole ? Belongings.ofAll(all) : new Belongings(all, Set.of(id));
-        List<Line> lines = belongings.lines();
-        Words words = new Words(belongings.ids());
+        DependentRows dependentRows = whole ? DependentRows.ofAll(all) : new DependentRows(all, Set.of(id));
+        List<Line> lines = dependentRows.lines();
+        Words words = new Words(dependentRows.ids());
         Distinct distinct = new Distinct(lines);
         words.add(names(lines));
         words.add(distinct.words());
@@ -117,7 +117,7 @@ public final class LargeData {
             }
             if (data != null) {
                 CheckpointKey key = CheckpointKey.readOrCreate(CheckpointKey.file(data));
-                new CopiedTrail(database, words, distinct, copies, key).write();
+                new CopiedAuditLog(database, words, distinct, copies, key).write();
                 statement.execute("UPDATE council_minutes_series s SET last = greatest(last, "
                         + "(SELECT max(number) FROM council_minutes m WHERE m.body = s.body))");
                 statement.execute("SELECT setval(quote_ident(sequencename), last_value * " + (copies + 1)

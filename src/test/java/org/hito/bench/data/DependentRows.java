@@ -9,7 +9,7 @@ import java.util.Set;
  * Finds the rows that depend on a record: those that refer to it in any column, recursively. People, bodies and settings are
  * shared and left out.
  */
-final class Belongings {
+final class DependentRows {
 
     private static final List<String> BEGIN = List.of("initiative", "organisation");
 
@@ -26,14 +26,14 @@ final class Belongings {
     private final List<Line> lines = new ArrayList<>();
 
     /** What hangs on all initiatives and organisations. */
-    static Belongings ofAll(List<Line> all) {
+    static DependentRows ofAll(List<Line> all) {
         Set<String> ids = new HashSet<>();
         all.stream().filter(it -> it.table().isOneOf(BEGIN)).forEach(it -> ids.addAll(it.key()));
-        return new Belongings(all, ids);
+        return new DependentRows(all, ids);
     }
 
     /** @param begin ids that are somebody's for sure */
-    Belongings(List<Line> all, Set<String> begin) {
+    DependentRows(List<Line> all, Set<String> begin) {
         ids.addAll(begin);
         Set<String> shared = new HashSet<>();
         List<Line> open = new ArrayList<>();

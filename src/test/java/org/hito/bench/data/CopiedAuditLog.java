@@ -21,7 +21,7 @@ import org.postgresql.copy.CopyManager;
  * in the streams of bodies and of the system are appended again, except those that only mention its name, such as a firm's
  * seat, which is not copied.
  */
-final class CopiedTrail {
+final class CopiedAuditLog {
 
     /** What the application makes of entries is made anew. */
     static final List<String> TABLES = List.of(
@@ -78,7 +78,7 @@ final class CopiedTrail {
     private final Map<String, List<Entry>> streams = new LinkedHashMap<>();
 
     /** @param key signs what is added to each history, as commits are signed */
-    CopiedTrail(Connection database, Words words, Distinct distinct, int copies, CheckpointKey key)
+    CopiedAuditLog(Connection database, Words words, Distinct distinct, int copies, CheckpointKey key)
             throws SQLException {
         this.key = key;
         this.database = database;

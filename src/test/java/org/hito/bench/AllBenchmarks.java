@@ -17,7 +17,7 @@ import org.hito.platform.database.ServedDatabase;
 import org.springframework.util.FileSystemUtils;
 
 /** Runs each benchmark with its reference system, one section of the results table at a time. */
-final class AllAims {
+final class AllBenchmarks {
 
     /** Parts by their names, for whoever works on one of them. */
     private static final Pattern WANTED =
@@ -34,7 +34,7 @@ final class AllAims {
      * @param full one that has grown from it until its lists fill their pages
      * @param large one that has grown far more
      */
-    AllAims(Table table, Path small, Path full, Path large) {
+    AllBenchmarks(Table table, Path small, Path full, Path large) {
         this.table = table;
         this.small = small;
         this.full = full;
