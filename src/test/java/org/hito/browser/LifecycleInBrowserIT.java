@@ -28,7 +28,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
  * council's votes.
  */
 @BrowserTest
-class LifeInBrowserIT {
+class LifecycleInBrowserIT {
 
     private static final String NAME = "Aguacate de exportación";
     private static final int MOST_TASKS = 60;

@@ -12,7 +12,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Reads a mail, follows its link and chooses notification preferences in a browser. */
 @BrowserTest
-class NoticesInBrowserIT {
+class NotificationsInBrowserIT {
 
     @LocalServerPort
     int port;
