@@ -3,7 +3,7 @@ package org.hito.admin;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.None;
-import org.hito.command.SentGrounds;
+import org.hito.command.ReasonRequest;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.platform.Permission;
@@ -19,7 +19,7 @@ import org.springframework.http.HttpStatus;
         status = HttpStatus.NO_CONTENT,
         errors = CommandRoute.Errors.ALL,
         notice = "upkeep.incidents.retried")
-public class RetryIncident implements IncidentCommand<SentGrounds> {
+public class RetryIncident implements IncidentCommand<ReasonRequest> {
 
     private final IncidentRepairs repairs;
     private final People people;
@@ -35,7 +35,7 @@ public class RetryIncident implements IncidentCommand<SentGrounds> {
     }
 
     @Override
-    public None execute(String incident, SentGrounds input, InputCheck check) {
+    public None execute(String incident, ReasonRequest input, InputCheck check) {
         String grounds = repairs.needsReasons(incident)
                 ? check.grounds(input.grounds())
                 : check.optionalGrounds(input.grounds());

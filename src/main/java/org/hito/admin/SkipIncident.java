@@ -3,7 +3,7 @@ package org.hito.admin;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.None;
-import org.hito.command.SentGrounds;
+import org.hito.command.ReasonRequest;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.platform.Permission;
@@ -18,7 +18,7 @@ import org.springframework.http.HttpStatus;
         status = HttpStatus.NO_CONTENT,
         errors = CommandRoute.Errors.ALL,
         notice = "upkeep.incidents.skipped")
-public class SkipIncident implements IncidentCommand<SentGrounds> {
+public class SkipIncident implements IncidentCommand<ReasonRequest> {
 
     private final IncidentRepairs repairs;
     private final People people;
@@ -34,7 +34,7 @@ public class SkipIncident implements IncidentCommand<SentGrounds> {
     }
 
     @Override
-    public None execute(String incident, SentGrounds input, InputCheck check) {
+    public None execute(String incident, ReasonRequest input, InputCheck check) {
         String grounds = check.grounds(input.grounds());
         check.validate();
         repairs.skip(incident, grounds);

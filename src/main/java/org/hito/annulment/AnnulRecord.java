@@ -6,7 +6,7 @@ import java.util.UUID;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
-import org.hito.command.SentGrounds;
+import org.hito.command.ReasonRequest;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.Permission;
 
@@ -16,7 +16,7 @@ import org.hito.platform.Permission;
         summary = "Annul a record that was entered by mistake, with reasons",
         page = "/records/{type}/{id}/annul",
         customPage = true)
-public class AnnulRecord implements InputCommand<AnyRecord, SentGrounds, AnnulmentResult> {
+public class AnnulRecord implements InputCommand<AnyRecord, ReasonRequest, AnnulmentResult> {
 
     private final AnyRecords records;
     private final Annulments annulments;
@@ -36,7 +36,7 @@ public class AnnulRecord implements InputCommand<AnyRecord, SentGrounds, Annulme
     }
 
     @Override
-    public AnnulmentResult execute(AnyRecord subject, SentGrounds input, InputCheck check) {
+    public AnnulmentResult execute(AnyRecord subject, ReasonRequest input, InputCheck check) {
         String grounds = check.grounds(input.grounds());
         check.validate();
         Optional<UUID> item = subject.askCouncil(grounds);

@@ -80,6 +80,6 @@ class CommandOperations implements OpenApiLocaleCustomizer {
         }
         return definition.command() instanceof InputCommand
                 ? InputReader.parameter(definition).getParameterType()
-                : SentForm.class;
+                : FormDataRequest.class;
     }
 }

@@ -104,7 +104,7 @@ public class Commands {
         CommandDefinition<S, R> definition = definition(type);
         return execute(definition, target, subject -> {
             R result = effect(definition, subject, input);
-            OpenDoubts.ask(definition, subject, target);
+            UnconfirmedWarnings.ask(definition, subject, target);
             return result;
         });
     }

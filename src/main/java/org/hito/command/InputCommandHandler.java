@@ -31,7 +31,7 @@ record InputCommandHandler<S, R>(
         try {
             Redirect next = commands.execute(definition, target, subject -> {
                 R result = commands.effect(definition, subject, inputs.fromPage(definition, target, request));
-                OpenDoubts.ask(definition, subject, target);
+                UnconfirmedWarnings.ask(definition, subject, target);
                 return definition.redirect(subject, result, target);
             });
             return next.send(flash);

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.command.Commands;
-import org.hito.command.SentAct;
-import org.hito.command.SentGrounds;
+import org.hito.command.ReasonAndDateRequest;
+import org.hito.command.ReasonRequest;
 import org.hito.command.Target;
 import org.hito.council.advisory.CloseConsultation;
 import org.hito.council.advisory.Consultations;
@@ -186,7 +186,7 @@ class DemoLife {
         String grounds = String.valueOf(step.grounds());
         switch (step.what()) {
             case "end-opinions" ->
-                runner.run(CloseConsultation.class, Target.of(asked(initiative)), SentGrounds.of(grounds));
+                runner.run(CloseConsultation.class, Target.of(asked(initiative)), ReasonRequest.of(grounds));
             case "recuse" ->
                 runner.run(
                         Recuse.class,
@@ -196,8 +196,8 @@ class DemoLife {
                 runner.run(
                         HoldInitiative.class,
                         Target.of(initiative),
-                        SentAct.of(grounds, Objects.toString(step.untilDate(), "")));
-            case "resume" -> runner.run(ResumeInitiative.class, Target.of(initiative), SentAct.of(grounds, null));
+                        ReasonAndDateRequest.of(grounds, Objects.toString(step.untilDate(), "")));
+            case "resume" -> runner.run(ResumeInitiative.class, Target.of(initiative), ReasonAndDateRequest.of(grounds, null));
             default -> throw new IllegalStateException("The demonstration knows no step " + step.what());
         }
     }

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.command.Commands;
-import org.hito.command.SentGrounds;
+import org.hito.command.ReasonRequest;
 import org.hito.command.Target;
 import org.hito.council.advisory.CloseConsultation;
 import org.hito.demo.Story.Decided;
@@ -148,7 +148,7 @@ class DemoProjects {
                         () -> runner.run(
                                 CloseConsultation.class,
                                 Target.of(UUID.fromString(task.businessKey())),
-                                SentGrounds.of("Ya se oyó a quienes conocen el tema de cerca.")));
+                                ReasonRequest.of("Ya se oyó a quienes conocen el tema de cerca.")));
             case DemoVotes.TASK -> {
                 if (venture.votes() != null) {
                     venture.votes().forEach(it -> votes.cast(initiative, project, it));

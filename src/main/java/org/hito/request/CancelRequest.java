@@ -6,7 +6,7 @@ import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.Irreversible;
 import org.hito.command.None;
-import org.hito.command.SentGrounds;
+import org.hito.command.ReasonRequest;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamAccess;
@@ -25,7 +25,7 @@ import org.hito.workflow.task.FormEntries;
         errors = CommandRoute.Errors.ALL,
         notice = "requests.cancelled")
 @Irreversible("confirm.cancel-request")
-public class CancelRequest implements InputCommand<Request, SentGrounds, None> {
+public class CancelRequest implements InputCommand<Request, ReasonRequest, None> {
 
     private final RequestLife life;
     private final RequestVotes votes;
@@ -80,7 +80,7 @@ public class CancelRequest implements InputCommand<Request, SentGrounds, None> {
     }
 
     @Override
-    public None execute(Request request, SentGrounds input, InputCheck check) {
+    public None execute(Request request, ReasonRequest input, InputCheck check) {
         String grounds = check.grounds(input.grounds());
         check.validate();
         votes.withdraw(request, grounds);

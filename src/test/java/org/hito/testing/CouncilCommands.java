@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import org.hito.command.Commands;
-import org.hito.command.SentAct;
-import org.hito.command.SentGrounds;
+import org.hito.command.ReasonAndDateRequest;
+import org.hito.command.ReasonRequest;
 import org.hito.command.Target;
 import org.hito.council.body.AddBody;
 import org.hito.council.body.AddSeat;
@@ -106,7 +106,7 @@ public class CouncilCommands {
     }
 
     public void adjourn(UUID round, String grounds, @Nullable LocalDate until) {
-        commands.run(AdjournRound.class, Target.of(round), SentAct.of(grounds, Objects.toString(until, null)));
+        commands.run(AdjournRound.class, Target.of(round), ReasonAndDateRequest.of(grounds, Objects.toString(until, null)));
     }
 
     public void resume(UUID round) {
@@ -114,13 +114,13 @@ public class CouncilCommands {
     }
 
     public CloseRound.Ended close(UUID round, @Nullable String grounds) {
-        commands.run(CloseRound.class, Target.of(round), SentGrounds.of(grounds));
+        commands.run(CloseRound.class, Target.of(round), ReasonRequest.of(grounds));
         return CloseRound.ended(rounds.get(round));
     }
 
     /** Returns the id of the new item. */
     public UUID reopen(UUID round, String grounds) {
-        return commands.run(ReopenDecision.class, Target.of(round), SentGrounds.of(grounds))
+        return commands.run(ReopenDecision.class, Target.of(round), ReasonRequest.of(grounds))
                 .item()
                 .id();
     }
@@ -149,12 +149,12 @@ public class CouncilCommands {
     }
 
     public void extend(UUID condition, LocalDate until, String grounds) {
-        commands.run(ExtendCondition.class, Target.of(condition), SentAct.of(grounds, until.toString()));
+        commands.run(ExtendCondition.class, Target.of(condition), ReasonAndDateRequest.of(grounds, until.toString()));
     }
 
     /** Returns the id of the new item. */
     public UUID askBody(UUID condition, @Nullable LocalDate until, String grounds) {
-        commands.run(AskBody.class, Target.of(condition), SentAct.of(grounds, Objects.toString(until, null)));
+        commands.run(AskBody.class, Target.of(condition), ReasonAndDateRequest.of(grounds, Objects.toString(until, null)));
         return Objects.requireNonNull(conditions.ofTask(condition).motion());
     }
 

@@ -10,7 +10,7 @@ import org.hito.annulment.AnyRecords;
 import org.hito.annulment.DependentRecords;
 import org.hito.command.Commands;
 import org.hito.command.Redirect;
-import org.hito.command.SentGrounds;
+import org.hito.command.ReasonRequest;
 import org.hito.command.Target;
 import org.hito.form.FormInvalid;
 import org.hito.platform.AfterRequest;
@@ -62,7 +62,7 @@ class AnnulmentPages {
         try {
             AnyRecord record = records.find(target);
             String list = record.list();
-            AnnulmentResult result = commands.run(AnnulRecord.class, target, SentGrounds.of(grounds));
+            AnnulmentResult result = commands.run(AnnulRecord.class, target, ReasonRequest.of(grounds));
             return result.councilItem() == null
                     ? new Redirect(list, Map.of()).notice("annul.done").send(flash)
                     : new Redirect(record.page(), Map.of())

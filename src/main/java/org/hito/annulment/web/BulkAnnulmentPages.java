@@ -12,7 +12,7 @@ import org.hito.command.Commands;
 import org.hito.command.NotACommand;
 import org.hito.command.Redirect;
 import org.hito.command.Selection;
-import org.hito.command.SentGrounds;
+import org.hito.command.ReasonRequest;
 import org.hito.command.Target;
 import org.hito.form.FormInvalid;
 import org.hito.platform.AfterRequest;
@@ -70,7 +70,7 @@ class BulkAnnulmentPages {
         for (AnyRecord record : selected) {
             try {
                 AnnulmentResult result = commands.run(
-                        AnnulRecord.class, Target.of(record.id()).with("type", type), SentGrounds.of(grounds));
+                        AnnulRecord.class, Target.of(record.id()).with("type", type), ReasonRequest.of(grounds));
                 if (result.councilItem() != null) {
                     refused.add(new Selected(record, new StateMoved("annul.asked")));
                 }

@@ -9,7 +9,7 @@ import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.Irreversible;
 import org.hito.command.None;
-import org.hito.command.SentGrounds;
+import org.hito.command.ReasonRequest;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.initiative.InitiativeAccess;
@@ -36,7 +36,7 @@ import org.springframework.transaction.annotation.Transactional;
         notice = "council.opinion.close.done")
 @Irreversible("confirm.close-consultation")
 public class CloseConsultation
-        implements InputCommand<OpinionContext, SentGrounds, None>, SubjectLoader<OpinionContext> {
+        implements InputCommand<OpinionContext, ReasonRequest, None>, SubjectLoader<OpinionContext> {
 
     static final String PROCESS = "advisory-opinion";
 
@@ -103,7 +103,7 @@ public class CloseConsultation
     }
 
     @Override
-    public None execute(OpinionContext context, SentGrounds input, InputCheck check) {
+    public None execute(OpinionContext context, ReasonRequest input, InputCheck check) {
         String grounds = check.grounds(input.grounds());
         check.validate();
         OpinionRequest request = context.request();

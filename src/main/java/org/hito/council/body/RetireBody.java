@@ -5,7 +5,7 @@ import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.Irreversible;
-import org.hito.command.SentGrounds;
+import org.hito.command.ReasonRequest;
 import org.hito.identity.community.CommunitySettings;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
@@ -19,7 +19,7 @@ import org.hito.platform.StateMoved;
         notice = "council.body.retired",
         errors = CommandRoute.Errors.ALL)
 @Irreversible("confirm.retire-body")
-public class RetireBody implements InputCommand<Body, SentGrounds, Body> {
+public class RetireBody implements InputCommand<Body, ReasonRequest, Body> {
 
     private final Administration administration;
     private final Bodies bodies;
@@ -82,7 +82,7 @@ public class RetireBody implements InputCommand<Body, SentGrounds, Body> {
     }
 
     @Override
-    public Body execute(Body body, SentGrounds input, InputCheck check) {
+    public Body execute(Body body, ReasonRequest input, InputCheck check) {
         String grounds = check.grounds(input.grounds());
         check.validate();
         LocalDate today = calendar.today();

@@ -4,7 +4,7 @@ import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.Irreversible;
-import org.hito.command.SentGrounds;
+import org.hito.command.ReasonRequest;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 
@@ -16,7 +16,7 @@ import org.hito.platform.StateMoved;
         notice = "council.seat.retired",
         errors = CommandRoute.Errors.ALL)
 @Irreversible("confirm.retire-seat")
-public class RetireSeat implements InputCommand<SeatContext, SentGrounds, Body> {
+public class RetireSeat implements InputCommand<SeatContext, ReasonRequest, Body> {
 
     private final Administration administration;
     private final BodyTable table;
@@ -49,7 +49,7 @@ public class RetireSeat implements InputCommand<SeatContext, SentGrounds, Body> 
     }
 
     @Override
-    public Body execute(SeatContext context, SentGrounds input, InputCheck check) {
+    public Body execute(SeatContext context, ReasonRequest input, InputCheck check) {
         String grounds = check.grounds(input.grounds());
         check.validate();
         vacate.clear(context);

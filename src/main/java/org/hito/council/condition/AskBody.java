@@ -7,7 +7,7 @@ import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.None;
-import org.hito.command.SentAct;
+import org.hito.command.ReasonAndDateRequest;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.Question;
@@ -36,7 +36,7 @@ import org.springframework.dao.DuplicateKeyException;
         optionalBody = true,
         may = "ask",
         notice = "council.condition.asked")
-public class AskBody implements InputCommand<ConditionContext, SentAct, None> {
+public class AskBody implements InputCommand<ConditionContext, ReasonAndDateRequest, None> {
 
     private final ConditionMotions motions;
     private final ConditionTrail trail;
@@ -80,7 +80,7 @@ public class AskBody implements InputCommand<ConditionContext, SentAct, None> {
     }
 
     @Override
-    public None execute(ConditionContext context, SentAct input, InputCheck check) {
+    public None execute(ConditionContext context, ReasonAndDateRequest input, InputCheck check) {
         LocalDate until = check.optionalDay("until", input.until());
         String grounds = check.grounds(input.grounds());
         check.validate();

@@ -5,7 +5,7 @@ import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.None;
-import org.hito.command.SentAct;
+import org.hito.command.ReasonAndDateRequest;
 import org.hito.form.FieldError;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
@@ -22,7 +22,7 @@ import org.springframework.core.annotation.Order;
         optionalBody = true,
         may = "extend",
         notice = "council.condition.extended")
-public class ExtendCondition implements InputCommand<ConditionContext, SentAct, None> {
+public class ExtendCondition implements InputCommand<ConditionContext, ReasonAndDateRequest, None> {
 
     private final ConditionTable table;
     private final ConditionToken token;
@@ -51,7 +51,7 @@ public class ExtendCondition implements InputCommand<ConditionContext, SentAct, 
     }
 
     @Override
-    public None execute(ConditionContext context, SentAct input, InputCheck check) {
+    public None execute(ConditionContext context, ReasonAndDateRequest input, InputCheck check) {
         FollowedCondition condition = context.condition();
         LocalDate until = check.day("until", input.until());
         String grounds = check.grounds(input.grounds());

@@ -7,7 +7,7 @@ import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.Irreversible;
 import org.hito.command.None;
-import org.hito.command.SentGrounds;
+import org.hito.command.ReasonRequest;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
@@ -24,7 +24,7 @@ import org.springframework.core.annotation.Order;
         may = "waive",
         notice = "council.condition.waived")
 @Irreversible("confirm.waive-condition")
-public class WaiveCondition implements InputCommand<ConditionContext, SentGrounds, None> {
+public class WaiveCondition implements InputCommand<ConditionContext, ReasonRequest, None> {
 
     private final ConditionTable table;
     private final ConditionToken token;
@@ -62,7 +62,7 @@ public class WaiveCondition implements InputCommand<ConditionContext, SentGround
     }
 
     @Override
-    public None execute(ConditionContext context, SentGrounds input, InputCheck check) {
+    public None execute(ConditionContext context, ReasonRequest input, InputCheck check) {
         String grounds = check.grounds(input.grounds());
         check.validate();
         FollowedCondition condition = context.condition();

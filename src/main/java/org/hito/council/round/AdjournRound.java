@@ -5,7 +5,7 @@ import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.None;
-import org.hito.command.SentAct;
+import org.hito.command.ReasonAndDateRequest;
 import org.hito.council.item.Item;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
@@ -20,7 +20,7 @@ import org.springframework.context.ApplicationEventPublisher;
         optionalBody = true,
         may = "adjourn",
         notice = "council.round.adjourned")
-public class AdjournRound implements InputCommand<RoundContext, SentAct, None> {
+public class AdjournRound implements InputCommand<RoundContext, ReasonAndDateRequest, None> {
 
     private final RoundWriter writer;
     private final RoundToken token;
@@ -46,7 +46,7 @@ public class AdjournRound implements InputCommand<RoundContext, SentAct, None> {
     }
 
     @Override
-    public None execute(RoundContext context, SentAct input, InputCheck check) {
+    public None execute(RoundContext context, ReasonAndDateRequest input, InputCheck check) {
         String grounds = check.grounds(input.grounds());
         LocalDate until = check.optionalDay("until", input.until());
         check.validate();

@@ -9,7 +9,7 @@ import org.hito.command.InputCommand;
 import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.command.Redirect;
-import org.hito.command.SentGrounds;
+import org.hito.command.ReasonRequest;
 import org.hito.council.rule.Outcome;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
@@ -31,7 +31,7 @@ import org.springframework.transaction.annotation.Transactional;
         may = "close",
         notice = "council.round.closed-notice")
 @Irreversible("confirm.close-vote")
-public class CloseRound implements InputCommand<RoundContext, SentGrounds, None> {
+public class CloseRound implements InputCommand<RoundContext, ReasonRequest, None> {
 
     /** How a round ended, as the gateway of the process reads it. */
     public enum Ending {
@@ -71,7 +71,7 @@ public class CloseRound implements InputCommand<RoundContext, SentGrounds, None>
     }
 
     @Override
-    public None execute(RoundContext context, SentGrounds input, InputCheck check) {
+    public None execute(RoundContext context, ReasonRequest input, InputCheck check) {
         String grounds = check.optionalGrounds(input.grounds());
         check.validate();
         Round round = context.round();

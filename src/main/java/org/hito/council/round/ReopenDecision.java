@@ -5,7 +5,7 @@ import java.util.UUID;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
-import org.hito.command.SentGrounds;
+import org.hito.command.ReasonRequest;
 import org.hito.council.body.Bodies;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemKind;
@@ -27,7 +27,7 @@ import org.springframework.http.HttpStatus;
         optionalBody = true,
         may = "reopen",
         notice = "council.round.reopened")
-public class ReopenDecision implements InputCommand<RoundContext, SentGrounds, Round> {
+public class ReopenDecision implements InputCommand<RoundContext, ReasonRequest, Round> {
 
     private final PutToVote putToVote;
     private final CouncilTrail trail;
@@ -70,7 +70,7 @@ public class ReopenDecision implements InputCommand<RoundContext, SentGrounds, R
     }
 
     @Override
-    public Round execute(RoundContext context, SentGrounds input, InputCheck check) {
+    public Round execute(RoundContext context, ReasonRequest input, InputCheck check) {
         String grounds = check.grounds(input.grounds());
         check.validate();
         Round round = context.round();

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
-import org.hito.command.SentGrounds;
+import org.hito.command.ReasonRequest;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.council.item.Item;
@@ -31,7 +31,7 @@ import org.springframework.beans.factory.ObjectProvider;
         operation = "round_recall",
         notice = "council.recall.done")
 public class RecallSubmission
-        implements InputCommand<RecallSubmission.Submission, SentGrounds, Round>,
+        implements InputCommand<RecallSubmission.Submission, ReasonRequest, Round>,
                 SubjectLoader<RecallSubmission.Submission> {
 
     /** @param round the round on the submission that the request names */
@@ -92,7 +92,7 @@ public class RecallSubmission
     }
 
     @Override
-    public Round execute(Submission submission, SentGrounds input, InputCheck check) {
+    public Round execute(Submission submission, ReasonRequest input, InputCheck check) {
         String grounds = check.grounds(input.grounds());
         check.validate();
         Round round = submission.round();

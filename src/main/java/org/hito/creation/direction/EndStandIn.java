@@ -5,7 +5,7 @@ import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.Irreversible;
 import org.hito.command.Redirect;
-import org.hito.command.SentGrounds;
+import org.hito.command.ReasonRequest;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.PassDirection;
 import org.hito.platform.Permission;
@@ -22,7 +22,7 @@ import org.springframework.transaction.support.TransactionTemplate;
         may = "end-stand-in",
         errors = CommandRoute.Errors.NONE)
 @Irreversible("confirm.end-stand-in")
-public class EndStandIn implements InputCommand<DirectedInitiative, SentGrounds, DirectedInitiative> {
+public class EndStandIn implements InputCommand<DirectedInitiative, ReasonRequest, DirectedInitiative> {
 
     private final Naming naming;
     private final HandOver handOver;
@@ -49,7 +49,7 @@ public class EndStandIn implements InputCommand<DirectedInitiative, SentGrounds,
     }
 
     @Override
-    public DirectedInitiative execute(DirectedInitiative subject, SentGrounds input, InputCheck check) {
+    public DirectedInitiative execute(DirectedInitiative subject, ReasonRequest input, InputCheck check) {
         String grounds = check.grounds(input.grounds());
         check.validate();
         handOver.back(subject.initiative(), grounds);

@@ -11,7 +11,7 @@ import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.None;
-import org.hito.command.SentAct;
+import org.hito.command.ReasonAndDateRequest;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeHeld;
@@ -25,7 +25,7 @@ import org.hito.platform.Permission;
         page = "/initiatives/{id}/hold",
         operation = "initiative_hold",
         notice = "creation.held")
-public class HoldInitiative implements InputCommand<Initiative, SentAct, None> {
+public class HoldInitiative implements InputCommand<Initiative, ReasonAndDateRequest, None> {
 
     private final LifecycleTurn turn;
     private final Holds holds;
@@ -52,7 +52,7 @@ public class HoldInitiative implements InputCommand<Initiative, SentAct, None> {
     }
 
     @Override
-    public None execute(Initiative subject, SentAct input, InputCheck check) {
+    public None execute(Initiative subject, ReasonAndDateRequest input, InputCheck check) {
         String grounds = check.grounds(input.grounds());
         LocalDate until = check.optionalDay("until", input.until());
         check.validate();

@@ -8,7 +8,7 @@ import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.Irreversible;
 import org.hito.command.None;
-import org.hito.command.SentGrounds;
+import org.hito.command.ReasonRequest;
 import org.hito.initiative.Exclusion;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
@@ -25,7 +25,7 @@ import org.hito.workflow.task.Notices;
         operation = "initiative_markAsTrial",
         notice = "initiative.trial.done")
 @Irreversible("confirm.mark-as-trial")
-public class MarkAsTrial implements InputCommand<Initiative, SentGrounds, None> {
+public class MarkAsTrial implements InputCommand<Initiative, ReasonRequest, None> {
 
     private final Exclusions exclusions;
     private final InitiativeAccess access;
@@ -50,7 +50,7 @@ public class MarkAsTrial implements InputCommand<Initiative, SentGrounds, None> 
     }
 
     @Override
-    public None execute(Initiative subject, SentGrounds input, InputCheck check) {
+    public None execute(Initiative subject, ReasonRequest input, InputCheck check) {
         String grounds = check.grounds(input.grounds());
         check.validate();
         Initiative initiative = exclusions.lock(subject.id());

@@ -11,7 +11,7 @@ import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.None;
-import org.hito.command.SentAct;
+import org.hito.command.ReasonAndDateRequest;
 import org.hito.initiative.HoldOver;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
@@ -33,7 +33,7 @@ import org.springframework.transaction.annotation.Transactional;
         page = "/initiatives/{id}/resume",
         operation = "initiative_resume",
         notice = "creation.resumed")
-public class ResumeInitiative implements InputCommand<Initiative, SentAct, None> {
+public class ResumeInitiative implements InputCommand<Initiative, ReasonAndDateRequest, None> {
 
     private final LifecycleTurn turn;
     private final Initiatives initiatives;
@@ -75,7 +75,7 @@ public class ResumeInitiative implements InputCommand<Initiative, SentAct, None>
     }
 
     @Override
-    public None execute(Initiative subject, SentAct input, InputCheck check) {
+    public None execute(Initiative subject, ReasonAndDateRequest input, InputCheck check) {
         String grounds = check.grounds(input.grounds());
         check.validate();
         UUID initiative = subject.id();

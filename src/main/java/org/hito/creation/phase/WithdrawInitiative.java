@@ -11,7 +11,7 @@ import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.Irreversible;
 import org.hito.command.None;
-import org.hito.command.SentAct;
+import org.hito.command.ReasonAndDateRequest;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeWithdrawn;
@@ -28,7 +28,7 @@ import org.hito.platform.StateMoved;
         operation = "initiative_withdraw",
         notice = "creation.withdrawn")
 @Irreversible("confirm.withdraw-initiative")
-public class WithdrawInitiative implements InputCommand<Initiative, SentAct, None> {
+public class WithdrawInitiative implements InputCommand<Initiative, ReasonAndDateRequest, None> {
 
     private final LifecycleTurn turn;
     private final Holds holds;
@@ -59,7 +59,7 @@ public class WithdrawInitiative implements InputCommand<Initiative, SentAct, Non
     }
 
     @Override
-    public None execute(Initiative subject, SentAct input, InputCheck check) {
+    public None execute(Initiative subject, ReasonAndDateRequest input, InputCheck check) {
         String grounds = check.grounds(input.grounds());
         check.validate();
         close(subject.id(), grounds);

@@ -8,7 +8,7 @@ import org.hito.command.InputCommand;
 import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.command.Redirect;
-import org.hito.command.SentGrounds;
+import org.hito.command.ReasonRequest;
 import org.hito.finance.period.MoneyChanges;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Permission;
@@ -25,7 +25,7 @@ import org.springframework.core.annotation.Order;
         may = "withdraw",
         notice = "funding.withdrawn")
 @Irreversible("confirm.withdraw-pledge")
-public class WithdrawContribution implements InputCommand<Contribution, SentGrounds, None> {
+public class WithdrawContribution implements InputCommand<Contribution, ReasonRequest, None> {
 
     private final ContributionTable table;
     private final ProjectsFunded projects;
@@ -63,7 +63,7 @@ public class WithdrawContribution implements InputCommand<Contribution, SentGrou
     }
 
     @Override
-    public None execute(Contribution contribution, SentGrounds input, InputCheck check) {
+    public None execute(Contribution contribution, ReasonRequest input, InputCheck check) {
         String grounds = check.grounds(input.grounds());
         check.validate();
         changes.announce(contribution.initiative(), grounds, contribution.day(), contribution.expectedOn());

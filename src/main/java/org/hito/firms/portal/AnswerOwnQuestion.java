@@ -4,7 +4,7 @@ import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.None;
-import org.hito.command.SentForm;
+import org.hito.command.FormDataRequest;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.firms.question.FirmAsks;
@@ -29,7 +29,7 @@ import org.springframework.http.HttpStatus;
         status = HttpStatus.NO_CONTENT,
         customPage = true)
 public class AnswerOwnQuestion
-        implements InputCommand<FirmLinks.Opened, SentForm, None>, SubjectLoader<FirmLinks.Opened> {
+        implements InputCommand<FirmLinks.Opened, FormDataRequest, None>, SubjectLoader<FirmLinks.Opened> {
 
     private final OwnFirm firm;
     private final FirmLinks links;
@@ -60,7 +60,7 @@ public class AnswerOwnQuestion
     }
 
     @Override
-    public None execute(FirmLinks.Opened opened, SentForm input, InputCheck check) {
+    public None execute(FirmLinks.Opened opened, FormDataRequest input, InputCheck check) {
         links.tellSignedIn(
                 opened, submission.data(input, asks.of(opened.question()).form()));
         return None.NONE;

@@ -7,7 +7,7 @@ import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.Irreversible;
 import org.hito.command.None;
-import org.hito.command.SentGrounds;
+import org.hito.command.ReasonRequest;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
@@ -21,7 +21,7 @@ import org.hito.platform.StateMoved;
         notice = "delivery.retired",
         errors = CommandRoute.Errors.NONE)
 @Irreversible("confirm.retire-service")
-public class RetireService implements InputCommand<ClusterService, SentGrounds, None> {
+public class RetireService implements InputCommand<ClusterService, ReasonRequest, None> {
 
     private final ServiceTable table;
     private final TeamAccess team;
@@ -47,7 +47,7 @@ public class RetireService implements InputCommand<ClusterService, SentGrounds, 
     }
 
     @Override
-    public None execute(ClusterService service, SentGrounds input, InputCheck check) {
+    public None execute(ClusterService service, ReasonRequest input, InputCheck check) {
         String grounds = check.grounds(input.grounds());
         check.validate();
         Instant now = clock.instant();

@@ -5,7 +5,7 @@ import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.Irreversible;
-import org.hito.command.SentGrounds;
+import org.hito.command.ReasonRequest;
 import org.hito.council.body.Bodies;
 import org.hito.council.round.PutToVote;
 import org.hito.council.round.RoundList;
@@ -27,7 +27,7 @@ import org.hito.platform.StateMoved;
         errors = CommandRoute.Errors.ALL,
         notice = "model-vote.submitted")
 @Irreversible("confirm.submit-model-release")
-public class SubmitRelease implements InputCommand<ModelRelease, SentGrounds, SubmitRelease.SubmittedRelease> {
+public class SubmitRelease implements InputCommand<ModelRelease, ReasonRequest, SubmitRelease.SubmittedRelease> {
 
     /** @param round the id of the written vote */
     public record SubmittedRelease(UUID id, ReleaseStatus status, String hash, UUID round) {}
@@ -68,7 +68,7 @@ public class SubmitRelease implements InputCommand<ModelRelease, SentGrounds, Su
     }
 
     @Override
-    public SubmittedRelease execute(ModelRelease release, SentGrounds input, InputCheck check) {
+    public SubmittedRelease execute(ModelRelease release, ReasonRequest input, InputCheck check) {
         String reasons = check.optionalGrounds(input.grounds());
         check.validate();
         if (comparison.isUnchanged(release)) {

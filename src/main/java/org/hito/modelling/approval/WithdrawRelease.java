@@ -6,7 +6,7 @@ import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.Irreversible;
-import org.hito.command.SentGrounds;
+import org.hito.command.ReasonRequest;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.council.round.RoundsOfInitiative;
@@ -28,7 +28,7 @@ import org.hito.platform.StateMoved;
         notice = "model-vote.withdrawn")
 @Irreversible("confirm.withdraw-model-release")
 public class WithdrawRelease
-        implements InputCommand<ModelRelease, SentGrounds, ModelRelease>, SubjectLoader<ModelRelease> {
+        implements InputCommand<ModelRelease, ReasonRequest, ModelRelease>, SubjectLoader<ModelRelease> {
 
     private final ModelReleases releases;
     private final RoundsOfInitiative rounds;
@@ -71,7 +71,7 @@ public class WithdrawRelease
     }
 
     @Override
-    public ModelRelease execute(ModelRelease release, SentGrounds input, InputCheck check) {
+    public ModelRelease execute(ModelRelease release, ReasonRequest input, InputCheck check) {
         String grounds = check.grounds(input.grounds());
         check.validate();
         rounds.takeBack(Objects.requireNonNull(release.item()), grounds);

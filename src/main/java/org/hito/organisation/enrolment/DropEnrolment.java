@@ -10,7 +10,7 @@ import org.hito.command.InputCommand;
 import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.command.Redirect;
-import org.hito.command.SentGrounds;
+import org.hito.command.ReasonRequest;
 import org.hito.initiative.InitiativeClosed;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.CurrentActor;
@@ -32,7 +32,7 @@ import org.springframework.transaction.annotation.Transactional;
         page = "/enrolments/{id}/drop",
         operation = "enrolment_drop")
 @Irreversible("confirm.drop-enrolment")
-public class DropEnrolment implements InputCommand<Enrolment, SentGrounds, None> {
+public class DropEnrolment implements InputCommand<Enrolment, ReasonRequest, None> {
 
     private final EnrolmentTable table;
     private final Enrolments enrolments;
@@ -72,7 +72,7 @@ public class DropEnrolment implements InputCommand<Enrolment, SentGrounds, None>
     }
 
     @Override
-    public None execute(Enrolment enrolment, SentGrounds input, InputCheck check) {
+    public None execute(Enrolment enrolment, ReasonRequest input, InputCheck check) {
         String grounds = check.grounds(input.grounds());
         check.validate();
         end(enrolment, currentActor.person(), grounds);

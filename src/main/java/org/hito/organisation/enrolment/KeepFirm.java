@@ -6,7 +6,7 @@ import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.None;
-import org.hito.command.SentGrounds;
+import org.hito.command.ReasonRequest;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Initiatives;
@@ -24,7 +24,7 @@ import org.hito.platform.StateMoved;
         may = "keep",
         notice = "actor.enrolment.kept",
         errors = CommandRoute.Errors.NONE)
-public class KeepFirm implements InputCommand<Enrolment, SentGrounds, None> {
+public class KeepFirm implements InputCommand<Enrolment, ReasonRequest, None> {
 
     private final EnrolmentTable table;
     private final EnrolmentTrail trail;
@@ -66,7 +66,7 @@ public class KeepFirm implements InputCommand<Enrolment, SentGrounds, None> {
     }
 
     @Override
-    public None execute(Enrolment enrolment, SentGrounds input, InputCheck check) {
+    public None execute(Enrolment enrolment, ReasonRequest input, InputCheck check) {
         String grounds = check.grounds(input.grounds());
         check.validate();
         Instant now = clock.instant();

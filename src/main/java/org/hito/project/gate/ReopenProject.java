@@ -8,7 +8,7 @@ import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.None;
-import org.hito.command.SentGrounds;
+import org.hito.command.ReasonRequest;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.council.condition.ReinstateConditions;
@@ -36,7 +36,7 @@ import org.hito.workflow.engine.Processes;
         may = "reopen",
         notice = "project.reopened")
 public class ReopenProject
-        implements InputCommand<Project, SentGrounds, None>, SubjectLoader<Project>, ApiView<Project, ProjectView> {
+        implements InputCommand<Project, ReasonRequest, None>, SubjectLoader<Project>, ApiView<Project, ProjectView> {
 
     private final Projects projects;
     private final ProjectAccess access;
@@ -96,7 +96,7 @@ public class ReopenProject
     }
 
     @Override
-    public None execute(Project cancelled, SentGrounds input, InputCheck check) {
+    public None execute(Project cancelled, ReasonRequest input, InputCheck check) {
         String grounds = check.grounds(input.grounds());
         check.validate();
         UUID id = cancelled.id();

@@ -7,7 +7,7 @@ import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.Irreversible;
 import org.hito.command.None;
-import org.hito.command.SentGrounds;
+import org.hito.command.ReasonRequest;
 import org.hito.platform.Permission;
 import org.hito.project.register.ProjectAccess;
 import org.hito.project.register.WorkingGroup;
@@ -22,7 +22,7 @@ import org.hito.project.register.WorkingGroups;
         notice = "project.group.closed",
         errors = CommandRoute.Errors.NONE)
 @Irreversible("confirm.close-group")
-public class CloseWorkingGroup implements InputCommand<WorkingGroup, SentGrounds, None> {
+public class CloseWorkingGroup implements InputCommand<WorkingGroup, ReasonRequest, None> {
 
     private final ProjectAccess access;
     private final WorkingGroups groups;
@@ -42,7 +42,7 @@ public class CloseWorkingGroup implements InputCommand<WorkingGroup, SentGrounds
     }
 
     @Override
-    public None execute(WorkingGroup group, SentGrounds input, InputCheck check) {
+    public None execute(WorkingGroup group, ReasonRequest input, InputCheck check) {
         String grounds = check.grounds(input.grounds());
         check.validate();
         groups.close(group.id(), clock.instant());

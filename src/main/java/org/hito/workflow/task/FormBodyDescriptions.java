@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.command.CommandDefinition;
 import org.hito.command.Commands;
-import org.hito.command.SentForm;
+import org.hito.command.FormDataRequest;
 import org.hito.form.FieldType;
 import org.hito.form.FormField;
 import org.hito.form.FormSchema;
@@ -75,7 +75,7 @@ class FormBodyDescriptions implements GlobalOpenApiCustomizer {
     }
 
     private static boolean isForm(MediaType content) {
-        return (Components.COMPONENTS_SCHEMAS_REF + SentForm.class.getSimpleName())
+        return (Components.COMPONENTS_SCHEMAS_REF + FormDataRequest.class.getSimpleName())
                 .equals(content.getSchema().get$ref());
     }
 

@@ -7,7 +7,7 @@ import org.hito.command.CommandHandler;
 import org.hito.command.Confirmation;
 import org.hito.command.Edit;
 import org.hito.command.Route;
-import org.hito.command.SentForm;
+import org.hito.command.FormDataRequest;
 import org.hito.command.Target;
 import org.hito.platform.past.TodayOnly;
 import org.springframework.context.MessageSource;
@@ -27,7 +27,7 @@ record FormCommandHandler<S, R>(
     /** One request for the form page. */
     private record Visit<S>(Target target, S subject, TaskForms.Handed form, StartFormPage.Around layout) {}
 
-    ResponseEntity<Object> api(HttpServletRequest request, @RequestBody SentForm sent) {
+    ResponseEntity<Object> api(HttpServletRequest request, @RequestBody FormDataRequest sent) {
         Target target = definition.api().target(request);
         return forms.respond(definition, target, sent);
     }
@@ -45,7 +45,7 @@ record FormCommandHandler<S, R>(
         return pages.sent(visit.layout, visit.form, upload, model, question, data -> forms.submit(
                         definition,
                         visit.target,
-                        new SentForm(data, null),
+                        new FormDataRequest(data, null),
                         (subject, result) -> definition.redirect(subject, result, visit.target))
                 .send(flash));
     }

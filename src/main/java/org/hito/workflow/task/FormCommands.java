@@ -7,7 +7,7 @@ import java.util.function.BiFunction;
 import org.hito.command.CommandDefinition;
 import org.hito.command.Commands;
 import org.hito.command.Edit;
-import org.hito.command.SentForm;
+import org.hito.command.FormDataRequest;
 import org.hito.command.Target;
 import org.hito.platform.Ids;
 import org.hito.platform.NotFound;
@@ -42,7 +42,7 @@ public class FormCommands {
     }
 
     public <S, R> R submit(Class<? extends FormCommand<S, R>> type, Target target, ObjectNode data) {
-        return submit(commands.definition(type), target, new SentForm(data, null), (subject, result) -> result);
+        return submit(commands.definition(type), target, new FormDataRequest(data, null), (subject, result) -> result);
     }
 
     /** Runs a generated command, which has no class to be named by. */
@@ -51,7 +51,7 @@ public class FormCommands {
                 .filter(it -> it.route().name().equals(formId))
                 .findFirst()
                 .orElseThrow();
-        submit(definition, Target.of(subject), new SentForm(data, null), (found, result) -> result);
+        submit(definition, Target.of(subject), new FormDataRequest(data, null), (found, result) -> result);
     }
 
     /** The answers to a form that another kind of command has prepared. */
@@ -59,13 +59,13 @@ public class FormCommands {
         return new FormInput(submission, form, answers, initiative, Permission::granted);
     }
 
-    <S, R> ResponseEntity<Object> respond(CommandDefinition<S, R> definition, Target target, SentForm sent) {
+    <S, R> ResponseEntity<Object> respond(CommandDefinition<S, R> definition, Target target, FormDataRequest sent) {
         return commands.response(
                 definition, submit(definition, target, sent, (subject, result) -> definition.announce(result)), target);
     }
 
     /** @param outcome makes the return value from the subject and the result */
-    <S, R, T> T submit(CommandDefinition<S, R> definition, Target route, SentForm sent, BiFunction<S, R, T> outcome) {
+    <S, R, T> T submit(CommandDefinition<S, R> definition, Target route, FormDataRequest sent, BiFunction<S, R, T> outcome) {
         Target target = target(definition, route, sent);
         return commands.execute(definition, target, subject -> {
             FormCommand<S, R> command = command(definition);
@@ -137,7 +137,7 @@ public class FormCommands {
         }
     }
 
-    private static Target target(CommandDefinition<?, ?> definition, Target route, SentForm sent) {
+    private static Target target(CommandDefinition<?, ?> definition, Target route, FormDataRequest sent) {
         String field = page(definition).subjectField();
         ObjectNode data = sent.data();
         return field.isEmpty() || data == null

@@ -9,7 +9,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.command.InputChecks;
-import org.hito.command.SentForm;
+import org.hito.command.FormDataRequest;
 import org.hito.document.Documents;
 import org.hito.form.FieldError;
 import org.hito.form.FormData;
@@ -85,13 +85,13 @@ public class FormSubmission {
     }
 
     /** Returns the request's form data. Rejects any other property, so that no field bypasses the form. */
-    public ObjectNode data(SentForm sent, String form) {
+    public ObjectNode data(FormDataRequest sent, String form) {
         nothingBeside(sent, form);
         return required(sent.data());
     }
 
     /** Rejects unknown properties next to the data. */
-    public void nothingBeside(SentForm sent, String form) {
+    public void nothingBeside(FormDataRequest sent, String form) {
         refuse(
                 form,
                 sent.unknown().stream()

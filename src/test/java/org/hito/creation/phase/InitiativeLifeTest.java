@@ -15,7 +15,7 @@ import org.camunda.bpm.engine.runtime.Job;
 import org.hito.audit.AuditStream;
 import org.hito.audit.RecordCheck;
 import org.hito.command.Commands;
-import org.hito.command.SentAct;
+import org.hito.command.ReasonAndDateRequest;
 import org.hito.command.Target;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundStatus;
@@ -120,21 +120,21 @@ class InitiativeLifeTest {
                 () -> commands.run(
                         HoldInitiative.class,
                         Target.of(stage.initiative()),
-                        SentAct.of("Cambia la administración", null)));
+                        ReasonAndDateRequest.of("Cambia la administración", null)));
         assertThat(scene.initiative(stage).status()).isEqualTo(InitiativeStatus.ON_HOLD);
         act(
                 stage,
                 () -> commands.run(
                         ResumeInitiative.class,
                         Target.of(stage.initiative()),
-                        SentAct.of("Sigue la nueva administración", null)));
+                        ReasonAndDateRequest.of("Sigue la nueva administración", null)));
         assertThat(scene.initiative(stage).status()).isEqualTo(InitiativeStatus.OPERATING);
         act(
                 stage,
                 () -> commands.run(
                         WithdrawInitiative.class,
                         Target.of(stage.initiative()),
-                        SentAct.of("Las empresas siguen por su cuenta", null)));
+                        ReasonAndDateRequest.of("Las empresas siguen por su cuenta", null)));
         assertThat(scene.initiative(stage).status()).isEqualTo(InitiativeStatus.CLOSED);
     }
 
@@ -249,18 +249,18 @@ class InitiativeLifeTest {
                 () -> commands.run(
                         HoldInitiative.class,
                         Target.of(stage.initiative()),
-                        SentAct.of("Se espera la decisión de un socio", null)));
+                        ReasonAndDateRequest.of("Se espera la decisión de un socio", null)));
         assertThat(scene.initiative(stage).status()).isEqualTo(InitiativeStatus.ON_HOLD);
         assertThatThrownBy(() -> scene.work(stage)).isInstanceOf(RuntimeException.class);
         assertThatThrownBy(() -> act(
                         stage,
                         () -> commands.run(
-                                HoldInitiative.class, Target.of(stage.initiative()), SentAct.of("Otra vez", null))))
+                                HoldInitiative.class, Target.of(stage.initiative()), ReasonAndDateRequest.of("Otra vez", null))))
                 .isInstanceOf(StateMoved.class);
         act(
                 stage,
                 () -> commands.run(
-                        ResumeInitiative.class, Target.of(stage.initiative()), SentAct.of("El socio decidió", null)));
+                        ResumeInitiative.class, Target.of(stage.initiative()), ReasonAndDateRequest.of("El socio decidió", null)));
         assertThat(scene.initiative(stage).status()).isEqualTo(InitiativeStatus.IN_CREATION);
         assertThat(scene.work(stage)).isEqualTo("formulate-hypothesis");
         assertThat(scene.trail(stage)).contains("initiative.held", "initiative.resumed");
@@ -278,7 +278,7 @@ class InitiativeLifeTest {
                 () -> commands.run(
                         HoldInitiative.class,
                         Target.of(stage.initiative()),
-                        SentAct.of("Vacaciones colectivas", until.toString())));
+                        ReasonAndDateRequest.of("Vacaciones colectivas", until.toString())));
         fitsItsHistory(stage);
 
         clock.moveTo(now.plus(Duration.ofDays(31)));
@@ -309,7 +309,7 @@ class InitiativeLifeTest {
                 () -> commands.run(
                         WithdrawInitiative.class,
                         Target.of(stage.initiative()),
-                        SentAct.of("Los socios se retiraron", null)));
+                        ReasonAndDateRequest.of("Los socios se retiraron", null)));
         assertThat(scene.initiative(stage).status()).isEqualTo(InitiativeStatus.CLOSED);
         assertThat(jdbc.sql("SELECT status FROM council_round WHERE id = ?")
                         .param(round.id())
@@ -335,13 +335,13 @@ class InitiativeLifeTest {
         act(
                 stage,
                 () -> commands.run(
-                        HoldInitiative.class, Target.of(stage.initiative()), SentAct.of("Se espera a un socio", null)));
+                        HoldInitiative.class, Target.of(stage.initiative()), ReasonAndDateRequest.of("Se espera a un socio", null)));
         act(
                 stage,
                 () -> commands.run(
                         WithdrawInitiative.class,
                         Target.of(stage.initiative()),
-                        SentAct.of("El socio no llegó", null)));
+                        ReasonAndDateRequest.of("El socio no llegó", null)));
         assertThat(scene.initiative(stage).status()).isEqualTo(InitiativeStatus.CLOSED);
         assertThat(openTasks(stage)).isZero();
     }

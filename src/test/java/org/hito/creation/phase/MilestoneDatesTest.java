@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.hito.command.Commands;
-import org.hito.command.SentAct;
+import org.hito.command.ReasonAndDateRequest;
 import org.hito.command.Target;
 import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.initiative.Initiative;
@@ -199,7 +199,7 @@ class MilestoneDatesTest {
         Stage stage = planned();
         clock.moveTo(M1.minusDays(10).atStartOfDay(java.time.ZoneOffset.UTC).toInstant());
         scene.as(stage.director(), () -> {
-            commands.run(HoldInitiative.class, Target.of(stage.initiative()), SentAct.of("Se espera a un socio", null));
+            commands.run(HoldInitiative.class, Target.of(stage.initiative()), ReasonAndDateRequest.of("Se espera a un socio", null));
             return stage;
         });
         clock.advance(Duration.ofDays(30));
@@ -209,7 +209,7 @@ class MilestoneDatesTest {
         assertThat(page(stage)).doesNotContain("Con retraso");
 
         scene.as(stage.director(), () -> {
-            commands.run(ResumeInitiative.class, Target.of(stage.initiative()), SentAct.of("El socio decidió", null));
+            commands.run(ResumeInitiative.class, Target.of(stage.initiative()), ReasonAndDateRequest.of("El socio decidió", null));
             return stage;
         });
         assertThat(scene.initiative(stage).late(M1.plusDays(20))).isFalse();

@@ -9,7 +9,7 @@ import org.hito.briefing.brief.Brief;
 import org.hito.briefing.brief.BriefTexts;
 import org.hito.briefing.brief.Briefs;
 import org.hito.command.Commands;
-import org.hito.command.SentAct;
+import org.hito.command.ReasonAndDateRequest;
 import org.hito.command.Target;
 import org.hito.council.rule.Vote;
 import org.hito.creation.dossier.FrozenDossiers;
@@ -134,7 +134,7 @@ class ReopeningTest {
             commands.run(
                     WithdrawInitiative.class,
                     Target.of(stage.initiative()),
-                    SentAct.of("Las empresas siguen por su cuenta", null));
+                    ReasonAndDateRequest.of("Las empresas siguen por su cuenta", null));
             return stage;
         });
 

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.hito.command.Commands;
-import org.hito.command.SentGrounds;
+import org.hito.command.ReasonRequest;
 import org.hito.command.Target;
 import org.hito.council.round.CloseRound;
 import org.hito.council.round.CouncilScene;
@@ -206,7 +206,7 @@ class RunDrillTest {
         scene.run(
                 council.director(),
                 () -> commands.run(
-                        WithdrawContribution.class, Target.of(lost.id()), SentGrounds.of("La entidad se fue")));
+                        WithdrawContribution.class, Target.of(lost.id()), ReasonRequest.of("La entidad se fue")));
 
         assertThat(drill(council, "Entidad 3").sums()).containsExactly(sum(600, 600));
         assertThat(drill(council, "Entidad 2").sums()).isEmpty();

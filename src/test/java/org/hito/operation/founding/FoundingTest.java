@@ -9,7 +9,7 @@ import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.hito.command.Commands;
-import org.hito.command.SentAct;
+import org.hito.command.ReasonAndDateRequest;
 import org.hito.command.Target;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.FirmPost;
@@ -130,7 +130,7 @@ class FoundingTest {
                 .isInstanceOf(StateMoved.class);
 
         scene.as(stage.director(), () -> {
-            commands.run(HoldInitiative.class, Target.of(stage.initiative()), SentAct.of("Falta quien pague", null));
+            commands.run(HoldInitiative.class, Target.of(stage.initiative()), ReasonAndDateRequest.of("Falta quien pague", null));
             return stage;
         });
         UUID successor = scene.person("successor-" + UUID.randomUUID(), "DIRECTOR");
@@ -144,7 +144,7 @@ class FoundingTest {
         assertThat(soFar.missing(stage.initiative())).contains("founding.missing.DIRECTION");
         assertThat(scene.waiting(next)).as("what opened meanwhile rests too").isEmpty();
         scene.as(successor, () -> {
-            commands.run(ResumeInitiative.class, Target.of(stage.initiative()), SentAct.of("Ya hay quien pague", null));
+            commands.run(ResumeInitiative.class, Target.of(stage.initiative()), ReasonAndDateRequest.of("Ya hay quien pague", null));
             return successor;
         });
         assertThat(scene.waiting(next)).contains("appoint-director", "name-advisers");

@@ -9,7 +9,7 @@ import java.time.LocalDate;
 import java.util.List;
 import org.hito.audit.AuditLog;
 import org.hito.command.Commands;
-import org.hito.command.SentAct;
+import org.hito.command.ReasonAndDateRequest;
 import org.hito.command.Target;
 import org.hito.council.rule.Outcome;
 import org.hito.creation.phase.CreationScene;
@@ -67,7 +67,7 @@ class YearPagesTest {
 
         scene.as(stage.director(), () -> {
             commands.run(
-                    WithdrawInitiative.class, Target.of(stage.initiative()), SentAct.of("Nadie la sostiene", null));
+                    WithdrawInitiative.class, Target.of(stage.initiative()), ReasonAndDateRequest.of("Nadie la sostiene", null));
             return year;
         });
 

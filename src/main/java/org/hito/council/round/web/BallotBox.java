@@ -2,7 +2,7 @@ package org.hito.council.round.web;
 
 import java.util.List;
 import java.util.Locale;
-import org.hito.command.SentForm;
+import org.hito.command.FormDataRequest;
 import org.hito.council.round.CastBallot;
 import org.hito.council.round.Round;
 import org.hito.council.round.process.ChooseAmongForm;
@@ -104,7 +104,7 @@ class BallotBox {
     }
 
     /** Validates a ballot and returns what it says. */
-    CastBallot.Said read(Round round, SentForm sent) {
+    CastBallot.Said read(Round round, FormDataRequest sent) {
         Paper paper = paper(round);
         ObjectNode data = submission.data(sent, paper.schema().id());
         ObjectNode accepted =

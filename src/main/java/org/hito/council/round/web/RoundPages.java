@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import org.hito.command.Commands;
 import org.hito.command.NotACommand;
-import org.hito.command.SentForm;
+import org.hito.command.FormDataRequest;
 import org.hito.command.Target;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundAccess;
@@ -103,7 +103,7 @@ class RoundPages {
             return again(round, model, typed, List.of(), locale);
         }
         try {
-            commands.run(SubmitBallot.class, Target.of(round.id()), new SentForm(typed.data(), null));
+            commands.run(SubmitBallot.class, Target.of(round.id()), new FormDataRequest(typed.data(), null));
         } catch (FormInvalid invalid) {
             response.setStatus(invalid.status().value());
             return again(round, model, typed, invalid.fieldErrors(), locale);

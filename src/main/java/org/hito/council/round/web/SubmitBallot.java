@@ -8,7 +8,7 @@ import org.hito.command.ETagSource;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.None;
-import org.hito.command.SentForm;
+import org.hito.command.FormDataRequest;
 import org.hito.command.Versioned;
 import org.hito.council.round.CastBallot;
 import org.hito.council.round.RollSeat;
@@ -25,7 +25,7 @@ import org.hito.platform.Permission;
         may = "ballot",
         customPage = true)
 @ETagSource("/api/rounds/{id}")
-class SubmitBallot implements InputCommand<RoundContext, SentForm, None>, Versioned<RoundContext> {
+class SubmitBallot implements InputCommand<RoundContext, FormDataRequest, None>, Versioned<RoundContext> {
 
     private final BallotBox ballots;
     private final CastBallot castBallot;
@@ -60,7 +60,7 @@ class SubmitBallot implements InputCommand<RoundContext, SentForm, None>, Versio
     }
 
     @Override
-    public None execute(RoundContext context, SentForm input, InputCheck check) {
+    public None execute(RoundContext context, FormDataRequest input, InputCheck check) {
         CastBallot.Said said = ballots.read(context.round(), input);
         check.validate();
         castBallot.onRound(context, said);

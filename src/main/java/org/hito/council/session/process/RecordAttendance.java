@@ -10,7 +10,7 @@ import org.hito.command.InlineEdit;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.None;
-import org.hito.command.SentForm;
+import org.hito.command.FormDataRequest;
 import org.hito.command.Target;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionContext;
@@ -39,7 +39,7 @@ import tools.jackson.databind.node.ObjectNode;
         operation = "session_attendance_1",
         may = "attendance",
         customPage = true)
-public class RecordAttendance implements InputCommand<SessionContext, SentForm, None>, InlineEdit<SessionContext> {
+public class RecordAttendance implements InputCommand<SessionContext, FormDataRequest, None>, InlineEdit<SessionContext> {
 
     /** @param data the current attendance */
     public record Form(FormSchema schema, ObjectNode data) {}
@@ -97,7 +97,7 @@ public class RecordAttendance implements InputCommand<SessionContext, SentForm, 
     }
 
     @Override
-    public None execute(SessionContext context, SentForm input, InputCheck check) {
+    public None execute(SessionContext context, FormDataRequest input, InputCheck check) {
         Session session = context.session();
         ObjectNode sent = submission.data(input, RecordAttendanceHandler.FORM);
         Form form = form(session);

@@ -16,7 +16,7 @@ import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.None;
-import org.hito.command.SentForm;
+import org.hito.command.FormDataRequest;
 import org.hito.council.round.CastBallot.Said;
 import org.hito.council.round.Condition;
 import org.hito.council.round.Round;
@@ -62,7 +62,7 @@ import tools.jackson.databind.node.ObjectNode;
         operation = "session_hands_1",
         may = "hands",
         customPage = true)
-public class RecordShowOfHands implements InputCommand<PointContext, SentForm, None> {
+public class RecordShowOfHands implements InputCommand<PointContext, FormDataRequest, None> {
 
     private static final String FORM = "show-of-hands";
 
@@ -120,7 +120,7 @@ public class RecordShowOfHands implements InputCommand<PointContext, SentForm, N
     }
 
     @Override
-    public None execute(PointContext context, SentForm input, InputCheck check) {
+    public None execute(PointContext context, FormDataRequest input, InputCheck check) {
         ObjectNode sent = submission.data(input, FORM);
         return record(context, form(context), sent);
     }

@@ -4,7 +4,7 @@ import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.UUID;
 import org.hito.command.NotACommand;
-import org.hito.command.SentForm;
+import org.hito.command.FormDataRequest;
 import org.hito.creation.dossier.Corrections;
 import org.hito.form.FormDefinition;
 import org.hito.platform.Ids;
@@ -50,7 +50,7 @@ class CorrectionApi {
     @Operation(
             summary = "Correct a section of a dossier",
             description = "Send all answers, with the reason in `correctionGrounds`.")
-    CorrectionResult correct(@PathVariable String id, @PathVariable String form, @RequestBody SentForm sent) {
+    CorrectionResult correct(@PathVariable String id, @PathVariable String form, @RequestBody FormDataRequest sent) {
         UUID initiative = Ids.ofInitiative(id);
         // The permission is checked first, so that an unauthorised user learns nothing about other errors.
         corrections.handed(initiative, form);

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.hito.command.Commands;
-import org.hito.command.SentForm;
+import org.hito.command.FormDataRequest;
 import org.hito.command.Target;
 import org.hito.firms.directory.OwnDirectory;
 import org.hito.firms.portal.AnswerOwnQuestion;
@@ -167,7 +167,7 @@ class OwnFirmPages {
             return said(
                     handed,
                     typed,
-                    data -> runner.run(AnswerOwnQuestion.class, Target.of(of(id)), new SentForm(data, null)),
+                    data -> runner.run(AnswerOwnQuestion.class, Target.of(of(id)), new FormDataRequest(data, null)),
                     "business.own.answered",
                     flash);
         } catch (FormInvalid invalid) {

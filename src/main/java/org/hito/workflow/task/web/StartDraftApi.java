@@ -3,7 +3,7 @@ package org.hito.workflow.task.web;
 import io.swagger.v3.oas.annotations.Operation;
 import java.util.UUID;
 import org.hito.command.NotACommand;
-import org.hito.command.SentForm;
+import org.hito.command.FormDataRequest;
 import org.hito.platform.NotFound;
 import org.hito.platform.past.Timeless;
 import org.hito.workflow.task.FormSubmission;
@@ -55,7 +55,7 @@ class StartDraftApi {
             @RequestParam(required = false) @Nullable UUID initiative,
             @RequestParam(required = false) @Nullable UUID body,
             @RequestParam(required = false) @Nullable UUID about,
-            @RequestBody SentForm sent) {
+            @RequestBody FormDataRequest sent) {
         TaskForms.Handed handed = handed(formId, initiative, body, about);
         drafts.keepChecked(handed, submission.data(sent, formId));
     }

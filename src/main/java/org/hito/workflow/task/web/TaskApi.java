@@ -5,7 +5,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.UUID;
 import org.hito.command.ETagSource;
 import org.hito.command.NotACommand;
-import org.hito.command.SentForm;
+import org.hito.command.FormDataRequest;
 import org.hito.form.FormDefinition;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
@@ -150,13 +150,13 @@ class TaskApi {
     @NotACommand(NotACommand.Reason.FORM_SUPPORT)
     @ResponseStatus(HttpStatus.NO_CONTENT)
     @Operation(summary = "Save a draft of a task's form")
-    void draft(@PathVariable String id, @RequestBody SentForm sent) {
+    void draft(@PathVariable String id, @RequestBody FormDataRequest sent) {
         handle.draft(id, data(id, sent));
     }
 
     @PostMapping("/api/tasks/{id}/complete")
     @Operation(summary = "Complete a task with the data of its form")
-    TaskCompletion complete(@PathVariable String id, @RequestBody SentForm sent) {
+    TaskCompletion complete(@PathVariable String id, @RequestBody FormDataRequest sent) {
         TaskCompletion response = new TaskCompletion(true);
         Idempotency.willRespond(response);
         complete.execute(id, data(id, sent));
@@ -164,7 +164,7 @@ class TaskApi {
     }
 
     /** Returns the data, or null. Access to the task is checked first, so that a user without it learns of no other error. */
-    private @Nullable ObjectNode data(String id, SentForm sent) {
+    private @Nullable ObjectNode data(String id, FormDataRequest sent) {
         if (!sent.unknown().isEmpty()) {
             submission.nothingBeside(sent, tasks.view(id).form());
         }

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.hito.command.Confirmation;
 import org.hito.command.NotACommand;
-import org.hito.command.OpenDoubts;
+import org.hito.command.UnconfirmedWarnings;
 import org.hito.form.FieldError;
 import org.hito.form.FormBody;
 import org.hito.form.FormData;
@@ -123,7 +123,7 @@ class TaskPages {
                 return question.get().show(model);
             }
             if (!completeIfConfirmed(id, data, typed)) {
-                model.addAttribute("doubts", OpenDoubts.texts());
+                model.addAttribute("doubts", UnconfirmedWarnings.texts());
                 return edited(model, shown, handed, typed, List.of(), locale);
             }
         } catch (FormInvalid invalid) {
@@ -148,11 +148,11 @@ class TaskPages {
         Map<String, List<String>> answer = "anyway".equals(typed.getFirst(FormBody.ACTION)) ? typed : Map.of();
         transaction.executeWithoutResult(status -> {
             complete.execute(id, data);
-            if (!OpenDoubts.areConfirmed(answer)) {
+            if (!UnconfirmedWarnings.areConfirmed(answer)) {
                 status.setRollbackOnly();
             }
         });
-        return OpenDoubts.areConfirmed(answer);
+        return UnconfirmedWarnings.areConfirmed(answer);
     }
 
     /** Stores the input as a draft until it is accepted, so that a user who leaves the page after a rejection loses nothing. */

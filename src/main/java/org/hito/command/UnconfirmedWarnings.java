@@ -15,14 +15,14 @@ import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.util.pattern.PathPatternParser;
 
 /** Rolls back a page's request if the user has not yet confirmed its {@link Doubts}, and shows them for confirmation. */
-public final class OpenDoubts extends RuntimeException {
+public final class UnconfirmedWarnings extends RuntimeException {
 
     /** The parameter that repeats the text of each doubt that the user has read. */
     private static final String WARNED = "_warned";
 
     private final transient Confirmation question;
 
-    private OpenDoubts(Confirmation question) {
+    private UnconfirmedWarnings(Confirmation question) {
         this.question = question;
     }
 
@@ -51,7 +51,7 @@ public final class OpenDoubts extends RuntimeException {
         if (PathPatternParser.defaultInstance.parse(page.path()).matches(PathContainer.parsePath(path))
                 && !areConfirmed(input)) {
             input.put(WARNED, texts());
-            throw new OpenDoubts(new Confirmation(
+            throw new UnconfirmedWarnings(new Confirmation(
                     "inbox.start-form.anyway",
                     command.subjects().title(subject),
                     path,
@@ -65,7 +65,7 @@ public final class OpenDoubts extends RuntimeException {
     static class Handler {
 
         @ExceptionHandler
-        ModelAndView show(OpenDoubts open) {
+        ModelAndView show(UnconfirmedWarnings open) {
             return new ModelAndView(
                     Confirmation.VIEW, Map.of(Confirmation.ATTRIBUTE, open.question, "doubts", texts()));
         }

@@ -11,11 +11,11 @@ import org.jspecify.annotations.Nullable;
  * @param others unknown keys
  */
 @Schema(name = "SentGrounds")
-public record SentGrounds(
+public record ReasonRequest(
         @Nullable String grounds, @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
         implements ExtraKeys {
 
-    public static SentGrounds of(@Nullable String grounds) {
-        return new SentGrounds(grounds, null);
+    public static ReasonRequest of(@Nullable String grounds) {
+        return new ReasonRequest(grounds, null);
     }
 }

@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
  * @param others unknown keys
  */
 @Schema(name = "SentAct")
-public record SentAct(
+public record ReasonAndDateRequest(
         @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String grounds,
         @Schema(format = "date") @Nullable String until,
         @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
         implements ExtraKeys {
 
-    public static SentAct of(@Nullable String grounds, @Nullable String until) {
-        return new SentAct(grounds, until, null);
+    public static ReasonAndDateRequest of(@Nullable String grounds, @Nullable String until) {
+        return new ReasonAndDateRequest(grounds, until, null);
     }
 }

@@ -14,7 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param beside keys other than {@code data}, which are not allowed
  */
 @Schema(name = "SentForm")
-public record SentForm(
+public record FormDataRequest(
         @Schema(requiredMode = RequiredMode.REQUIRED, description = "The answers, by the keys of the form") @Nullable
                 ObjectNode data,
         @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> beside) {
