@@ -11,7 +11,7 @@ import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.text.PDFTextStripper;
 import org.assertj.core.api.InstanceOfAssertFactories;
-import org.hito.council.minutes.Paper;
+import org.hito.council.minutes.MinutesPdfText;
 import org.hito.journey.ApiClient;
 import org.hito.testing.As;
 import org.hito.testing.DemoTest;
@@ -52,9 +52,9 @@ class DemonstrationTest {
         String id = first.path("id").asString();
 
         byte[] pdf = client.bytes("chair", "/api/minutes/" + id + "/pdf?lang=es");
-        String text = Paper.text(pdf);
+        String text = MinutesPdfText.text(pdf);
 
-        assertThat(Paper.pages(pdf)).isBetween(2, 3);
+        assertThat(MinutesPdfText.pages(pdf)).isBetween(2, 3);
 
         assertThat(text)
                 .contains("Sesión ordinaria", "de un total de siete", "Los asistentes aprobaron")
@@ -85,11 +85,11 @@ class DemonstrationTest {
                 .at("/items/0/id")
                 .asString();
 
-        assertThat(Paper.flat(Paper.text(client.bytes("director", "/api/minutes/" + minutes + "/pdf?lang=es"))))
+        assertThat(MinutesPdfText.flat(MinutesPdfText.text(client.bytes("director", "/api/minutes/" + minutes + "/pdf?lang=es"))))
                 .contains("Recomendaciones", "Presentar los indicadores por tamaño de empresa.");
         try (PDDocument pack = Loader.loadPDF(
                 client.bytes("advisor3", "/api/sessions/" + sessions.at("/0/id").asString() + "/pack.pdf"))) {
-            assertThat(Paper.flat(new PDFTextStripper().getText(pack)))
+            assertThat(MinutesPdfText.flat(new PDFTextStripper().getText(pack)))
                     .contains("Exportar juntos a Centroamérica", "Exportaciones");
         }
     }
@@ -167,7 +167,7 @@ class DemonstrationTest {
 
         byte[] paper = client.bytes("auditor", path);
 
-        assertThat(Paper.flat(Paper.text(paper)))
+        assertThat(MinutesPdfText.flat(MinutesPdfText.text(paper)))
                 .contains("Compra conjunta de conductores y aislantes", "Medido con las mismas empresas.")
                 .contains("Conviene fijar desde el principio quién paga el segundo año")
                 .contains("G4: Aprobado", "85.000.000 COP");

@@ -52,6 +52,6 @@ class AssuranceMenu {
     PagePart proofPart(RoundAccess rounds) {
         return PagePart.of("/history", 20, "proof.offer.title", "/proof")
                 .when(Reader::seesWork)
-                .when(reader -> !rounds.areClosed(reader.initiative().id()));
+                .when(reader -> !rounds.areRestricted(reader.initiative().id()));
     }
 }

@@ -8,7 +8,7 @@ import java.util.UUID;
 import org.hito.council.advisory.Consultations;
 import org.hito.council.advisory.OpinionRequest;
 import org.hito.council.condition.ConditionList;
-import org.hito.council.condition.FollowedCondition;
+import org.hito.council.condition.TrackedCondition;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
 import org.hito.council.round.RoundStatus;
@@ -46,7 +46,7 @@ public class Overview {
             List<Round> open,
             List<Round> decisions,
             List<OpinionRequest> opinions,
-            List<FollowedCondition> conditions,
+            List<TrackedCondition> conditions,
             Map<String, String> roundOf,
             Figures figures,
             boolean directs) {}
@@ -110,7 +110,7 @@ public class Overview {
     }
 
     /** Returns all conditions of an initiative, settled ones included, earliest due date first. */
-    public List<FollowedCondition> conditions(UUID initiative) {
+    public List<TrackedCondition> conditions(UUID initiative) {
         return conditions
                 .page(new ConditionList.Filter(initiative, null, false), null, PageLimit.MAX)
                 .items();

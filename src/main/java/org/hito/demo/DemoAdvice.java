@@ -11,14 +11,14 @@ import java.util.stream.Collectors;
 import org.hito.command.Commands;
 import org.hito.command.Target;
 import org.hito.council.body.Bodies;
-import org.hito.council.minutes.WordPoint;
+import org.hito.council.minutes.EditMinutesPoint;
 import org.hito.council.session.AgendaPoint;
 import org.hito.council.session.AttendanceMode;
 import org.hito.council.session.CloseSession;
 import org.hito.council.session.ConveneSession;
 import org.hito.council.session.CountPoint;
 import org.hito.council.session.OpenPoint;
-import org.hito.council.session.SentWords;
+import org.hito.council.session.SessionTextRequest;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionList;
 import org.hito.council.session.SessionMode;
@@ -102,8 +102,8 @@ class DemoAdvice {
     }
 
     private void convene(Advice advice, LocalDate day) {
-        List<ConveneSession.Plan.Other> agenda = advice.points().stream()
-                .map(point -> new ConveneSession.Plan.Other(point.path("title").asString(), ""))
+        List<ConveneSession.Plan.NewMatter> agenda = advice.points().stream()
+                .map(point -> new ConveneSession.Plan.NewMatter(point.path("title").asString(), ""))
                 .toList();
         convene.execute(new ConveneSession.Plan(
                 council(advice),
@@ -128,17 +128,17 @@ class DemoAdvice {
         acts.run(SECRETARY, session.planned(), () -> attendance.execute(session.id(), present));
         for (AgendaPoint point : session.agenda()) {
             Target target = Target.of(session.id()).with("number", point.number());
-            acts.run(SECRETARY, acts.last(), () -> commands.run(OpenPoint.class, target, SentWords.NONE));
+            acts.run(SECRETARY, acts.last(), () -> commands.run(OpenPoint.class, target, SessionTextRequest.NONE));
             acts.run(SECRETARY, acts.last().plus(PER_POINT), () -> commands.run(CountPoint.class, target));
         }
-        acts.run(SECRETARY, () -> commands.run(CloseSession.class, Target.of(session.id()), SentWords.NONE));
+        acts.run(SECRETARY, () -> commands.run(CloseSession.class, Target.of(session.id()), SessionTextRequest.NONE));
     }
 
     private void writeMinutes(Advice advice) {
         Target draft = Target.of(minutes.last(council(advice)));
         for (int i = 0; i < advice.points().size(); i++) {
             forms.submit(
-                    WordPoint.class,
+                    EditMinutesPoint.class,
                     draft.with("number", i + 1),
                     advice.points().get(i));
         }

@@ -16,7 +16,7 @@ import org.hito.council.advisory.CloseConsultation;
 import org.hito.council.advisory.Consultations;
 import org.hito.council.body.BodyKind;
 import org.hito.council.round.Recuse;
-import org.hito.council.round.SentRecusal;
+import org.hito.council.round.RecusalRequest;
 import org.hito.creation.phase.HoldInitiative;
 import org.hito.creation.phase.ResumeInitiative;
 import org.hito.creation.registration.RegisterInitiativeStart;
@@ -191,7 +191,7 @@ class DemoLife {
                 runner.run(
                         Recuse.class,
                         Target.of(votes.open(initiative, null).orElseThrow().id()),
-                        new SentRecusal(grounds, null, null));
+                        new RecusalRequest(grounds, null, null));
             case "hold" ->
                 runner.run(
                         HoldInitiative.class,

@@ -5,7 +5,7 @@ import org.hito.command.Commands;
 import org.hito.command.Target;
 import org.hito.council.minutes.ApproveMinutes;
 import org.hito.council.minutes.MinutesList;
-import org.hito.council.minutes.SentSignature;
+import org.hito.council.minutes.MinutesSignatureRequest;
 import org.hito.council.minutes.SignMinutes;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
@@ -34,7 +34,7 @@ class DemoMinutes {
         acts.run(chair, () -> runner.run(ApproveMinutes.class, Target.of(drafted)));
         acts.run(
                 chair,
-                () -> runner.run(SignMinutes.class, Target.of(drafted), new SentSignature(PASSWORD, statement, null)));
+                () -> runner.run(SignMinutes.class, Target.of(drafted), new MinutesSignatureRequest(PASSWORD, statement, null)));
     }
 
     /** The secretary adds the second signature, which closes the minutes. */
@@ -42,7 +42,7 @@ class DemoMinutes {
         UUID drafted = last(body);
         acts.run(
                 SECRETARY,
-                () -> runner.run(SignMinutes.class, Target.of(drafted), new SentSignature(PASSWORD, statement, null)));
+                () -> runner.run(SignMinutes.class, Target.of(drafted), new MinutesSignatureRequest(PASSWORD, statement, null)));
     }
 
     UUID last(UUID body) {

@@ -17,7 +17,7 @@ import org.hito.council.round.AgendaItems;
 import org.hito.council.round.CastBallot;
 import org.hito.council.round.Recuse;
 import org.hito.council.round.RoundList;
-import org.hito.council.round.SentRecusal;
+import org.hito.council.round.RecusalRequest;
 import org.hito.council.session.AgendaPoint;
 import org.hito.council.session.ApproveAgenda;
 import org.hito.council.session.AttendanceMode;
@@ -26,7 +26,7 @@ import org.hito.council.session.ConveneSession;
 import org.hito.council.session.CountPoint;
 import org.hito.council.session.NoticePeriod;
 import org.hito.council.session.OpenPoint;
-import org.hito.council.session.SentWords;
+import org.hito.council.session.SessionTextRequest;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionList;
 import org.hito.council.session.SessionMode;
@@ -174,7 +174,7 @@ class DemoSession {
             treat(session, point, told.points().get(point.number() - 1), seats, now);
             now = now.plus(A_POINT);
         }
-        acts.run(SECRETARY, now, () -> runner.run(CloseSession.class, Target.of(session.id()), SentWords.NONE));
+        acts.run(SECRETARY, now, () -> runner.run(CloseSession.class, Target.of(session.id()), SessionTextRequest.NONE));
         return now;
     }
 
@@ -214,7 +214,7 @@ class DemoSession {
         acts.run(
                 SECRETARY,
                 now,
-                () -> runner.run(OpenPoint.class, Target.of(id).with("number", at.number()), SentWords.NONE));
+                () -> runner.run(OpenPoint.class, Target.of(id).with("number", at.number()), SessionTextRequest.NONE));
         if (point.hands() == null) {
             return;
         }
@@ -224,7 +224,7 @@ class DemoSession {
             acts.run(
                     point.recused(),
                     now,
-                    () -> runner.run(Recuse.class, Target.of(round), new SentRecusal(point.grounds(), null, null)));
+                    () -> runner.run(Recuse.class, Target.of(round), new RecusalRequest(point.grounds(), null, null)));
         }
         for (Cast vote : point.votes() == null ? List.<Cast>of() : point.votes()) {
             now = now.plus(A_MOMENT);

@@ -3,7 +3,7 @@ package org.hito.demo;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
-import org.hito.council.round.CastBallot.Said;
+import org.hito.council.round.CastBallot.BallotContent;
 import org.hito.council.round.Condition;
 import org.hito.council.rule.CouncilRule;
 import org.hito.council.rule.Vote;
@@ -209,8 +209,8 @@ record Story(
     /** @param vote the vote or opinion */
     record Cast(String by, String vote, @Nullable String grounds, @Nullable List<Condition> conditions) {
 
-        Said said() {
-            return new Said(Vote.valueOf(vote), grounds, conditions == null ? List.of() : conditions);
+        BallotContent said() {
+            return new BallotContent(Vote.valueOf(vote), grounds, conditions == null ? List.of() : conditions);
         }
     }
 

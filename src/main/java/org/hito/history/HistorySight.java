@@ -18,7 +18,7 @@ import org.hito.audit.History;
 import org.hito.audit.HistoryEntry;
 import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordTypes;
-import org.hito.council.round.ClosedPapers;
+import org.hito.council.round.RestrictedDocuments;
 import org.hito.council.round.RoundAccess;
 import org.hito.council.round.RoundList;
 import org.hito.council.round.RoundStatus;
@@ -156,7 +156,7 @@ class HistorySight {
             Sight sight,
             UUID reader,
             long submitted,
-            ClosedPapers closed,
+            RestrictedDocuments closed,
             Set<String> open,
             Set<String> projects,
             Predicate<UUID> recusedFrom,
@@ -169,7 +169,7 @@ class HistorySight {
                     Sight.AUDIT,
                     reader,
                     Long.MAX_VALUE,
-                    ClosedPapers.NONE,
+                    RestrictedDocuments.NONE,
                     Set.of(),
                     Set.of(),
                     item -> false,
@@ -309,7 +309,7 @@ class HistorySight {
                 .stream()
                 .map(it -> it.id().toString())
                 .collect(Collectors.toUnmodifiableSet());
-        ClosedPapers closed = roundAccess.papersClosed(initiative.id());
+        RestrictedDocuments closed = roundAccess.restrictedDocuments(initiative.id());
         long submitted = history.last(AuditStream.initiative(initiative.id()), "initiative.milestone-submitted");
         Set<String> shown = sight == Sight.BODY
                 ? projects.shown().stream().map(UUID::toString).collect(Collectors.toUnmodifiableSet())
@@ -340,7 +340,7 @@ class HistorySight {
         Set<String> open = rounds.openIn(sights.keySet()).stream()
                 .map(it -> it.id().toString())
                 .collect(Collectors.toUnmodifiableSet());
-        Map<UUID, ClosedPapers> closed = roundAccess.papersClosed(sights.keySet());
+        Map<UUID, RestrictedDocuments> closed = roundAccess.restrictedDocuments(sights.keySet());
         Map<String, Long> submitted = history.last(
                 sights.keySet().stream().map(AuditStream::initiative).toList(), "initiative.milestone-submitted");
         Set<String> shown = sights.containsValue(Sight.BODY)
@@ -356,7 +356,7 @@ class HistorySight {
                                 reader,
                                 submitted.getOrDefault(
                                         AuditStream.initiative(id).name(), 0L),
-                                closed.getOrDefault(id, ClosedPapers.NONE),
+                                closed.getOrDefault(id, RestrictedDocuments.NONE),
                                 open,
                                 shown,
                                 this::isRecusedFrom,
@@ -401,7 +401,7 @@ class HistorySight {
             return true;
         }
         AuditStream stream = AuditStream.initiative(initiative.id());
-        return !roundAccess.papersClosed(initiative.id()).cover(enteredAt)
+        return !roundAccess.restrictedDocuments(initiative.id()).cover(enteredAt)
                 && history.entry(stream, history.last(stream, "initiative.milestone-submitted"))
                         .filter(it -> !enteredAt.isAfter(it.at()))
                         .isPresent();

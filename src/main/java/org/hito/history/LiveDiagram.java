@@ -12,7 +12,7 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.council.body.WhoCan;
+import org.hito.council.body.TaskAssigneeFinder;
 import org.hito.form.FormValue;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
@@ -99,7 +99,7 @@ public class LiveDiagram {
     private final ProjectAccess projects;
     private final YearTold years;
     private final Past past;
-    private final WhoCan whoCan;
+    private final TaskAssigneeFinder taskAssigneeFinder;
 
     LiveDiagram(
             Processes processes,
@@ -112,7 +112,7 @@ public class LiveDiagram {
             ProjectAccess projects,
             YearTold years,
             Past past,
-            WhoCan whoCan) {
+            TaskAssigneeFinder taskAssigneeFinder) {
         this.processes = processes;
         this.models = models;
         this.tasks = tasks;
@@ -123,7 +123,7 @@ public class LiveDiagram {
         this.projects = projects;
         this.years = years;
         this.past = past;
-        this.whoCan = whoCan;
+        this.taskAssigneeFinder = taskAssigneeFinder;
     }
 
     public Life of(Initiative initiative) {
@@ -238,7 +238,7 @@ public class LiveDiagram {
                         .map(MyTasks.TaskView::id)
                         .collect(Collectors.toSet())
                 : Set.of();
-        Map<String, String> inCharge = whoCan.namesIn(
+        Map<String, String> inCharge = taskAssigneeFinder.namesIn(
                 life.initiative(),
                 traces.stream().filter(TaskTrace::open).map(TaskTrace::id).toList());
         return traces.stream()

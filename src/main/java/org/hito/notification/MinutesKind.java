@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.council.minutes.CommentsOver;
+import org.hito.council.minutes.EndedCommentPeriods;
 import org.hito.council.minutes.DraftReaders;
 import org.hito.council.minutes.DraftShared;
 import org.hito.council.minutes.Minutes;
@@ -31,10 +31,10 @@ class MinutesKind implements NoticeKind {
     private final Outbox outbox;
     private final MinutesList minutes;
     private final DraftReaders readers;
-    private final CommentsOver over;
+    private final EndedCommentPeriods over;
     private final Moments moments;
 
-    MinutesKind(Outbox outbox, MinutesList minutes, DraftReaders readers, CommentsOver over, Moments moments) {
+    MinutesKind(Outbox outbox, MinutesList minutes, DraftReaders readers, EndedCommentPeriods over, Moments moments) {
         this.outbox = outbox;
         this.minutes = minutes;
         this.readers = readers;

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import org.hito.council.round.AtSession;
+import org.hito.council.round.SessionLookup;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundAccess;
 import org.hito.council.round.RoundAdjourned;
@@ -28,7 +28,7 @@ class RoundClosedKind implements NoticeKind {
     private final Readers readers;
     private final Moments moments;
     private final MessageSource texts;
-    private final AtSession atSession;
+    private final SessionLookup sessionLookup;
     private final RoundAccess access;
 
     RoundClosedKind(
@@ -37,14 +37,14 @@ class RoundClosedKind implements NoticeKind {
             Readers readers,
             Moments moments,
             MessageSource texts,
-            AtSession atSession,
+            SessionLookup sessionLookup,
             RoundAccess access) {
         this.outbox = outbox;
         this.rounds = rounds;
         this.readers = readers;
         this.moments = moments;
         this.texts = texts;
-        this.atSession = atSession;
+        this.sessionLookup = sessionLookup;
         this.access = access;
     }
 
@@ -104,7 +104,7 @@ class RoundClosedKind implements NoticeKind {
                         .with("conditions", conditions(round)));
             case LAPSED -> Optional.of(rounds.of(round, concerned, "notification.round-lapsed"));
             case HELD ->
-                atSession.isOnAgenda(round.item().id())
+                sessionLookup.isOnAgenda(round.item().id())
                         ? Optional.empty()
                         : Optional.of(rounds.of(round, concerned, "notification.round-adjourned")
                                 .with(

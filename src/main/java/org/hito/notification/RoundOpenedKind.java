@@ -8,7 +8,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.council.round.RoundOpened;
-import org.hito.council.round.VotePassed;
+import org.hito.council.round.VoteReassigned;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
@@ -40,7 +40,7 @@ class RoundOpenedKind implements NoticeKind {
     }
 
     @EventListener
-    void on(VotePassed event) {
+    void on(VoteReassigned event) {
         for (UUID voter : event.newVoters()) {
             outbox.put(
                     this,

@@ -12,7 +12,7 @@ import org.hito.council.minutes.DraftReaders;
 import org.hito.council.minutes.Minutes;
 import org.hito.council.minutes.MinutesExtracts;
 import org.hito.council.minutes.MinutesList;
-import org.hito.council.minutes.MinutesPaper;
+import org.hito.council.minutes.MinutesPdf;
 import org.hito.council.minutes.MinutesSigned;
 import org.hito.council.minutes.MinutesText;
 import org.hito.initiative.Initiatives;
@@ -29,7 +29,7 @@ class SignedMinutesKind implements NoticeKind {
 
     private final Outbox outbox;
     private final MinutesList list;
-    private final MinutesPaper paper;
+    private final MinutesPdf paper;
     private final MinutesExtracts extracts;
     private final DraftReaders members;
     private final Readers readers;
@@ -39,7 +39,7 @@ class SignedMinutesKind implements NoticeKind {
     SignedMinutesKind(
             Outbox outbox,
             MinutesList list,
-            MinutesPaper paper,
+            MinutesPdf paper,
             MinutesExtracts extracts,
             DraftReaders members,
             Readers readers,

@@ -9,10 +9,10 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.council.body.Bodies;
-import org.hito.council.item.ComposedLines;
-import org.hito.council.item.ComposedTitles;
+import org.hito.council.item.MessageLineTemplates;
+import org.hito.council.item.TitleTemplates;
 import org.hito.council.item.ItemKind;
-import org.hito.council.item.Paper;
+import org.hito.council.item.ItemDocument;
 import org.hito.council.item.Question;
 import org.hito.council.round.OpenItem;
 import org.hito.initiative.Initiatives;
@@ -29,7 +29,7 @@ import org.springframework.stereotype.Component;
  * vote.
  */
 @Component
-public class PutRequest implements ComposedTitles {
+public class PutRequest implements TitleTemplates {
 
     private static final String PAPER = "requests.item.paper";
     private static final String EFFECT = "requests.item.effect";
@@ -78,7 +78,7 @@ public class PutRequest implements ComposedTitles {
                 number,
                 request.title(),
                 summary(question, steps.get(0)) + "\n" + text(EFFECT),
-                List.of(new Paper(
+                List.of(new ItemDocument(
                         text(PAPER, request.reference()),
                         RequestPaper.path(request.id(), number),
                         Sha256.hex(content))),
@@ -108,12 +108,12 @@ public class PutRequest implements ComposedTitles {
 
     @Override
     public List<String> frames(Locale language) {
-        return ComposedLines.of(messages, language, PAPER);
+        return MessageLineTemplates.of(messages, language, PAPER);
     }
 
     @Override
     public List<String> lines(Locale language) {
-        return ComposedLines.of(messages, language, EFFECT);
+        return MessageLineTemplates.of(messages, language, EFFECT);
     }
 
     private String text(String key, Object... args) {

@@ -13,9 +13,9 @@ import java.util.stream.Stream;
 import org.hito.audit.AuditStream;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
-import org.hito.council.item.FrozenPapers;
+import org.hito.council.item.FrozenDocuments;
 import org.hito.council.item.Item;
-import org.hito.council.item.ReadablePapers;
+import org.hito.council.item.FrozenDocumentRenderer;
 import org.hito.council.round.FinalDecisions;
 import org.hito.document.DocumentView;
 import org.hito.document.FrozenFiles;
@@ -30,7 +30,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Stores the documents of the votes on requests, and supplies them to meeting packs and proofs. */
 @Component
-class RequestPapers implements FrozenPapers, ReadablePapers, FrozenFiles, FinalDecisions {
+class RequestPapers implements FrozenDocuments, FrozenDocumentRenderer, FrozenFiles, FinalDecisions {
 
     private static final Rows<RequestPaper> ROW = Rows.of(RequestPaper.class);
     private static final Pattern PATH = Pattern.compile("/requests/([0-9a-f-]{36})/papers/([0-9]{1,9})");
@@ -120,10 +120,10 @@ class RequestPapers implements FrozenPapers, ReadablePapers, FrozenFiles, FinalD
     }
 
     @Override
-    public Optional<Readable> read(String path) {
+    public Optional<RenderedDocument> read(String path) {
         return find(path)
                 .map(this::steps)
-                .map(steps -> new Readable(
+                .map(steps -> new RenderedDocument(
                         null,
                         "request/steps :: steps",
                         steps,

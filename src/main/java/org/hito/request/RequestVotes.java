@@ -40,7 +40,7 @@ class RequestVotes implements ReadGrant {
     }
 
     boolean isReadable(Vote vote) {
-        return access.sees(vote.round()) && access.papersOpen(vote.paper().item());
+        return access.sees(vote.round()) && access.mayReadDocuments(vote.paper().item());
     }
 
     @Override

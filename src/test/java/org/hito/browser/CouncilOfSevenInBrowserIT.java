@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.browser.Visitor.Screen;
-import org.hito.council.minutes.Paper;
+import org.hito.council.minutes.MinutesPdfText;
 import org.hito.creation.phase.CreationScene;
 import org.hito.platform.MovableClock;
 import org.hito.testing.As;
@@ -100,7 +100,7 @@ class CouncilOfSevenInBrowserIT {
     }
 
     private void says(List<String> items, byte[] pdf) throws IOException {
-        String words = Paper.text(pdf);
+        String words = MinutesPdfText.text(pdf);
         assertThat(words)
                 .contains("Medio de convocatoria Por correo electrónico a cada miembro")
                 .contains("Sesión ordinaria", "de un total de siete", "Los asistentes aprobaron")
@@ -116,9 +116,9 @@ class CouncilOfSevenInBrowserIT {
                 "No hubo quórum");
         for (int i = 0; i < items.size(); i++) {
             String title = one("SELECT title FROM council_item WHERE id = ?::uuid", String.class, items.get(i));
-            assertThat(Paper.tight(words))
+            assertThat(MinutesPdfText.tight(words))
                     .containsSubsequence(
-                            Paper.tight("Punto %d. %s".formatted(i + 1, title)), Paper.tight(outcomes.get(i)));
+                            MinutesPdfText.tight("Punto %d. %s".formatted(i + 1, title)), MinutesPdfText.tight(outcomes.get(i)));
         }
     }
 

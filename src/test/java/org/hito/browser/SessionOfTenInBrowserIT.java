@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.browser.Visitor.Screen;
-import org.hito.council.minutes.Paper;
+import org.hito.council.minutes.MinutesPdfText;
 import org.hito.council.round.CouncilScene;
 import org.hito.council.round.CouncilScene.Before;
 import org.hito.council.rule.Rules;
@@ -125,7 +125,7 @@ class SessionOfTenInBrowserIT {
 
         phone(secretary).tap("a[href^='/minutes/']").mustBeSound();
         byte[] pdf = phone(secretary).file(phone(secretary).path() + "/pdf?lang=es");
-        says(Paper.text(pdf));
+        says(MinutesPdfText.text(pdf));
     }
 
     private static void says(String words) {

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.hito.audit.HistoryEntry;
 import org.hito.audit.record.Aspect;
 import org.hito.audit.record.RecordTypes;
-import org.hito.council.round.ClosedPapers;
+import org.hito.council.round.RestrictedDocuments;
 import org.hito.history.HistorySight.Glance;
 import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.platform.Actor;
@@ -123,7 +123,7 @@ class ReadRulesTest {
                 sight,
                 UUID.randomUUID(),
                 Long.MAX_VALUE,
-                ClosedPapers.NONE,
+                RestrictedDocuments.NONE,
                 Set.of(OPEN_ROUND),
                 Set.of(),
                 RECUSED_ITEM::equals,

@@ -35,16 +35,16 @@ import org.hito.command.Commands;
 import org.hito.command.Target;
 import org.hito.council.minutes.ApproveMinutes;
 import org.hito.council.minutes.MinutesList;
-import org.hito.council.minutes.MinutesPaper;
-import org.hito.council.minutes.Paper;
-import org.hito.council.minutes.SentSignature;
-import org.hito.council.minutes.SentVote;
+import org.hito.council.minutes.MinutesPdf;
+import org.hito.council.minutes.MinutesPdfText;
+import org.hito.council.minutes.MinutesSignatureRequest;
+import org.hito.council.minutes.WrittenVoteMinutesRequest;
 import org.hito.council.minutes.SignMinutes;
-import org.hito.council.minutes.TellWrittenVote;
+import org.hito.council.minutes.DraftWrittenVoteMinutes;
 import org.hito.council.session.AttendanceMode;
 import org.hito.council.session.CloseSession;
 import org.hito.council.session.ConveneSession;
-import org.hito.council.session.SentWords;
+import org.hito.council.session.SessionTextRequest;
 import org.hito.council.session.SessionMode;
 import org.hito.council.session.SessionOfTask;
 import org.hito.council.session.SessionSeat;
@@ -140,7 +140,7 @@ class SmtpIT {
     ObjectProvider<MailDoor> doors;
 
     @Autowired
-    MinutesPaper minutesPaper;
+    MinutesPdf minutesPdf;
 
     private Optional<GreenMail> server = Optional.empty();
 
@@ -470,7 +470,7 @@ class SmtpIT {
                         "Sala Ñ",
                         "Por correo",
                         List.of(),
-                        List.of(new ConveneSession.Plan.Other("Sede de la feria", "Se pide decidirla")))));
+                        List.of(new ConveneSession.Plan.NewMatter("Sede de la feria", "Se pide decidirla")))));
         rounds.round();
         rounds.round();
 
@@ -485,7 +485,7 @@ class SmtpIT {
         Map<UUID, AttendanceMode> there = scene.as(chair, () -> attendance.seats(sessions.get(session))).stream()
                 .collect(Collectors.toMap(SessionSeat::seat, it -> AttendanceMode.IN_PERSON));
         scene.run(secretary, () -> attendance.execute(session, there));
-        scene.run(secretary, () -> runner.run(CloseSession.class, Target.of(session), SentWords.NONE));
+        scene.run(secretary, () -> runner.run(CloseSession.class, Target.of(session), SessionTextRequest.NONE));
         UUID minutes = scene.as(chair, () -> minutesList
                 .page(new MinutesList.Filter(council.body(), null, null), null, 1)
                 .items()
@@ -519,9 +519,9 @@ class SmtpIT {
         UUID id = scene.as(
                         chair,
                         () -> runner.run(
-                                TellWrittenVote.class,
+                                DraftWrittenVoteMinutes.class,
                                 Target.of(scene.round(before).id()),
-                                new SentVote(username, null)))
+                                new WrittenVoteMinutesRequest(username, null)))
                 .id();
         scene.run(chair, () -> runner.run(ApproveMinutes.class, Target.of(id)));
         sign(secretary, id);
@@ -542,8 +542,8 @@ class SmtpIT {
         var minutes = attachment(smtp, council.members().get(2));
         assertThat(minutes.getFileName()).startsWith("Acta núm. 1 - Consejo").endsWith(".pdf");
         assertThat(minutes.getInputStream())
-                .hasBinaryContent(minutesPaper.of(minutesList.find(id).orElseThrow(), "es"));
-        assertThat(Paper.text(
+                .hasBinaryContent(minutesPdf.of(minutesList.find(id).orElseThrow(), "es"));
+        assertThat(MinutesPdfText.text(
                         attachment(smtp, council.director()).getInputStream().readAllBytes()))
                 .contains("Extracto", "M1 Añoranza", "Aprobado con dos votos a favor.");
     }
@@ -556,7 +556,7 @@ class SmtpIT {
                 person);
         scene.run(
                 person,
-                () -> runner.run(SignMinutes.class, Target.of(minutes), new SentSignature(password, "Conforme", null)));
+                () -> runner.run(SignMinutes.class, Target.of(minutes), new MinutesSignatureRequest(password, "Conforme", null)));
     }
 
     private static MimeBodyPart attachment(GreenMail smtp, UUID person) throws Exception {

@@ -23,8 +23,8 @@ import org.hito.council.minutes.MinutesDrafted;
 import org.hito.council.session.CancelSession;
 import org.hito.council.session.ConveneSession;
 import org.hito.council.session.MoveSession;
-import org.hito.council.session.SentMove;
-import org.hito.council.session.SentWords;
+import org.hito.council.session.MoveSessionRequest;
+import org.hito.council.session.SessionTextRequest;
 import org.hito.council.session.SessionMode;
 import org.hito.initiative.Phase;
 import org.hito.notification.NotificationScene.Before;
@@ -269,7 +269,7 @@ class TellingTest {
                 () -> runner.run(
                         CancelSession.class,
                         Target.of(off),
-                        new SentWords(null, "Semana Santa", null, null, null, null, null)));
+                        new SessionTextRequest(null, "Semana Santa", null, null, null, null, null)));
         rounds.round();
         clock.moveTo(Instant.parse("2027-02-11T12:01:00Z"));
         rounds.slow();
@@ -297,7 +297,7 @@ class TellingTest {
         scene.run(
                 council.members().get(0),
                 () -> runner.run(
-                        MoveSession.class, Target.of(session), new SentMove(null, null, "Sala 9", null, null, null)));
+                        MoveSession.class, Target.of(session), new MoveSessionRequest(null, null, "Sala 9", null, null, null)));
         rounds.round();
 
         assertThat(door.to(member)).hasSize(2).last().satisfies(mail -> {
@@ -318,7 +318,7 @@ class TellingTest {
                         "Sala Ñ",
                         "Por correo",
                         List.of(),
-                        List.of(new ConveneSession.Plan.Other("Sede de la feria", "Se pide decidirla")))));
+                        List.of(new ConveneSession.Plan.NewMatter("Sede de la feria", "Se pide decidirla")))));
     }
 
     @Test

@@ -14,7 +14,7 @@ import org.hito.council.body.BodyKind;
 import org.hito.council.body.FirmPost;
 import org.hito.council.body.Position;
 import org.hito.council.body.Sector;
-import org.hito.council.round.CastBallot.Said;
+import org.hito.council.round.CastBallot.BallotContent;
 import org.hito.council.round.Condition;
 import org.hito.council.rule.CouncilRule;
 import org.hito.council.rule.Vote;
@@ -148,8 +148,8 @@ public class Community {
     }
 
     /** A ballot with everything that its vote asks for. */
-    public static Said said(Vote vote) {
-        return new Said(
+    public static BallotContent said(Vote vote) {
+        return new BallotContent(
                 vote,
                 vote == Vote.APPROVE ? null : "Por estas razones",
                 vote == Vote.APPROVE_WITH_CONDITIONS

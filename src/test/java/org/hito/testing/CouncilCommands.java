@@ -22,7 +22,7 @@ import org.hito.council.body.RuleVersion;
 import org.hito.council.body.Seat;
 import org.hito.council.body.Sector;
 import org.hito.council.body.VacateSeat;
-import org.hito.council.condition.AskBody;
+import org.hito.council.condition.ProposeConditionMotion;
 import org.hito.council.condition.ConditionList;
 import org.hito.council.condition.ExtendCondition;
 import org.hito.council.round.AdjournRound;
@@ -32,8 +32,8 @@ import org.hito.council.round.ReopenDecision;
 import org.hito.council.round.ResumeRound;
 import org.hito.council.round.RoundList;
 import org.hito.council.round.RuleOnRecusal;
-import org.hito.council.round.SentRecusal;
-import org.hito.council.round.SentRuling;
+import org.hito.council.round.RecusalRequest;
+import org.hito.council.round.RecusalRulingRequest;
 import org.hito.council.rule.CouncilRule;
 import org.hito.platform.CurrentActor;
 import org.jspecify.annotations.Nullable;
@@ -126,12 +126,12 @@ public class CouncilCommands {
     }
 
     public void recuse(UUID round, String grounds) {
-        commands.run(Recuse.class, Target.of(round), new SentRecusal(grounds, null, null));
+        commands.run(Recuse.class, Target.of(round), new RecusalRequest(grounds, null, null));
     }
 
     /** Returns the id of the claim. */
     public UUID claim(UUID round, UUID seat, String grounds) {
-        commands.run(Recuse.class, Target.of(round), new SentRecusal(grounds, seat.toString(), null));
+        commands.run(Recuse.class, Target.of(round), new RecusalRequest(grounds, seat.toString(), null));
         return rounds.get(round).roll().stream()
                 .filter(it -> it.seat().equals(seat))
                 .flatMap(it -> it.claims().stream())
@@ -145,7 +145,7 @@ public class CouncilCommands {
         commands.run(
                 RuleOnRecusal.class,
                 Target.of(round).with("claim", claim),
-                new SentRuling(upheld ? "UPHELD" : "DISMISSED", reasons, null));
+                new RecusalRulingRequest(upheld ? "UPHELD" : "DISMISSED", reasons, null));
     }
 
     public void extend(UUID condition, LocalDate until, String grounds) {
@@ -154,7 +154,7 @@ public class CouncilCommands {
 
     /** Returns the id of the new item. */
     public UUID askBody(UUID condition, @Nullable LocalDate until, String grounds) {
-        commands.run(AskBody.class, Target.of(condition), ReasonAndDateRequest.of(grounds, Objects.toString(until, null)));
+        commands.run(ProposeConditionMotion.class, Target.of(condition), ReasonAndDateRequest.of(grounds, Objects.toString(until, null)));
         return Objects.requireNonNull(conditions.ofTask(condition).motion());
     }
 

@@ -117,7 +117,7 @@ class DecisionProofScope {
         UUID initiative = item.initiative();
         return Permission.granted()
                 .unless(
-                        !access.papersOpen(item.id()) || initiative != null && access.areClosed(initiative),
+                        !access.mayReadDocuments(item.id()) || initiative != null && access.areRestricted(initiative),
                         () -> new NotAllowed("problem.recused"))
                 .unless(
                         initiative == null

@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.council.condition.ConditionList;
-import org.hito.council.condition.FollowedCondition;
-import org.hito.council.item.FrozenPapers;
+import org.hito.council.condition.TrackedCondition;
+import org.hito.council.item.FrozenDocuments;
 import org.hito.council.item.Item;
 import org.hito.council.round.Round;
 import org.hito.creation.dossier.FrozenDossier;
@@ -22,10 +22,10 @@ class FilesOfItem {
     private static final Pattern NAMED = Pattern.compile("\"([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})\"");
 
     private final FrozenDossiers dossiers;
-    private final List<FrozenPapers> papers;
+    private final List<FrozenDocuments> papers;
     private final ConditionList conditions;
 
-    FilesOfItem(FrozenDossiers dossiers, List<FrozenPapers> papers, ConditionList conditions) {
+    FilesOfItem(FrozenDossiers dossiers, List<FrozenDocuments> papers, ConditionList conditions) {
         this.dossiers = dossiers;
         this.papers = papers;
         this.conditions = conditions;
@@ -37,13 +37,13 @@ class FilesOfItem {
      */
     Set<String> of(Item item, List<Round> asked) {
         Stream<String> shown = conditions.ofRounds(asked.stream().map(Round::id).toList()).stream()
-                .map(FollowedCondition::evidence)
+                .map(TrackedCondition::evidence)
                 .filter(Objects::nonNull)
                 .flatMap(it -> it.documents().stream());
         Stream<String> named = Stream.concat(
                         dossiers.ofItem(item.id()).map(FrozenDossier::content).stream(),
                         item.papers().stream()
-                                .flatMap(paper -> papers.stream().flatMap(it -> it.text(paper.href()).stream())))
+                                .flatMap(itemDocument -> papers.stream().flatMap(it -> it.text(itemDocument.href()).stream())))
                 .flatMap(it -> NAMED.matcher(it).results())
                 .map(it -> it.group(1));
         Stream<String> given = item.papers().stream().map(it -> it.href().replaceFirst(".*/", ""));

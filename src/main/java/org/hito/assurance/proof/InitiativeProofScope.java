@@ -15,8 +15,8 @@ import org.hito.council.minutes.MinutesList;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundAccess;
 import org.hito.council.round.RoundList;
-import org.hito.council.round.RoundStanding;
-import org.hito.council.round.RoundStandings;
+import org.hito.council.round.RoundPermissions;
+import org.hito.council.round.RoundContextLoader;
 import org.hito.creation.dossier.FrozenDossiers;
 import org.hito.history.InitiativeHistory;
 import org.hito.initiative.Initiative;
@@ -36,7 +36,7 @@ class InitiativeProofScope {
     private final InitiativeAccess access;
     private final RoundAccess roundAccess;
     private final RoundList rounds;
-    private final RoundStandings standings;
+    private final RoundContextLoader standings;
     private final InitiativeHistory history;
     private final FrozenDossiers dossiers;
     private final MinutesList minutes;
@@ -45,7 +45,7 @@ class InitiativeProofScope {
             InitiativeAccess access,
             RoundAccess roundAccess,
             RoundList rounds,
-            RoundStandings standings,
+            RoundContextLoader standings,
             InitiativeHistory history,
             FrozenDossiers dossiers,
             MinutesList minutes) {
@@ -61,11 +61,11 @@ class InitiativeProofScope {
     @Transactional(readOnly = true)
     ProofScope of(UUID id) {
         Initiative initiative = access.atWork(id);
-        roundAccess.papersOfInitiativeMustBeOpen(id);
+        roundAccess.requireDossierAccess(id);
         List<Round> asked = PageOf.all(after -> rounds.page(new RoundList.Filter(id, null, null), after, PageLimit.MAX))
                 .sorted(Comparator.comparing(Round::openedAt).thenComparing(Round::id))
                 .toList();
-        RoundStanding reader = standings.of(asked);
+        RoundPermissions reader = standings.of(asked);
         Set<UUID> read =
                 asked.stream().filter(reader::readsBallots).map(Round::id).collect(Collectors.toSet());
         List<Minutes> told = minutes.ofRounds(asked.stream().map(Round::id).toList());

@@ -18,7 +18,7 @@ import org.hito.audit.AuditedValue;
 import org.hito.council.minutes.CanonicalText;
 import org.hito.council.minutes.Minutes;
 import org.hito.council.minutes.MinutesList;
-import org.hito.council.minutes.MinutesPaper;
+import org.hito.council.minutes.MinutesPdf;
 import org.hito.council.minutes.MinutesText;
 import org.hito.creation.dossier.DossierPaper;
 import org.hito.creation.dossier.FrozenDossiers;
@@ -43,7 +43,7 @@ class ProofDocuments {
     private final Documents documents;
     private final ReadDocument read;
     private final DossierPaper dossierPaper;
-    private final MinutesPaper minutesPaper;
+    private final MinutesPdf minutesPdf;
     private final CanonicalText canonical;
     private final Initiatives initiatives;
     private final FrozenDossiers dossiers;
@@ -55,7 +55,7 @@ class ProofDocuments {
             Documents documents,
             ReadDocument read,
             DossierPaper dossierPaper,
-            MinutesPaper minutesPaper,
+            MinutesPdf minutesPdf,
             CanonicalText canonical,
             Initiatives initiatives,
             FrozenDossiers dossiers,
@@ -65,7 +65,7 @@ class ProofDocuments {
         this.documents = documents;
         this.read = read;
         this.dossierPaper = dossierPaper;
-        this.minutesPaper = minutesPaper;
+        this.minutesPdf = minutesPdf;
         this.canonical = canonical;
         this.initiatives = initiatives;
         this.dossiers = dossiers;
@@ -155,7 +155,7 @@ class ProofDocuments {
                                     signed,
                                     () -> InLanguage.of(
                                             Locale.forLanguageTag(language),
-                                            () -> minutesPaper.asItLies(load(minutes), language))),
+                                            () -> minutesPdf.unverified(load(minutes), language))),
                             new ProofDocument(
                                     path + "." + language + ".json",
                                     SEALED,
@@ -181,7 +181,7 @@ class ProofDocuments {
                 ProofDocumentOwner.of(AuditStream.body(minutes.body())),
                 Map.of(),
                 null,
-                () -> minutesPaper.annex(load(minutes), "es").content());
+                () -> minutesPdf.annex(load(minutes), "es").content());
     }
 
     private Minutes load(ProofMinutes minutes) {

@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.hito.council.item.FrozenPapers;
+import org.hito.council.item.FrozenDocuments;
 import org.hito.council.item.ItemTitles;
-import org.hito.council.item.ReadablePapers;
+import org.hito.council.item.FrozenDocumentRenderer;
 import org.hito.council.round.RoundList;
 import org.hito.platform.Ids;
 import org.hito.platform.Sha256;
@@ -38,16 +38,16 @@ class ProofSubmittedDocuments {
 
     private static final Logger LOG = LoggerFactory.getLogger(ProofSubmittedDocuments.class);
 
-    private final List<FrozenPapers> frozen;
-    private final List<ReadablePapers> readable;
+    private final List<FrozenDocuments> frozen;
+    private final List<FrozenDocumentRenderer> readable;
     private final RoundList rounds;
     private final ItemTitles titles;
     private final ITemplateEngine templates;
     private final ApplicationContext beans;
 
     ProofSubmittedDocuments(
-            List<FrozenPapers> frozen,
-            List<ReadablePapers> readable,
+            List<FrozenDocuments> frozen,
+            List<FrozenDocumentRenderer> readable,
             RoundList rounds,
             ItemTitles titles,
             ITemplateEngine templates,
@@ -72,7 +72,7 @@ class ProofSubmittedDocuments {
                 .flatMap(it -> IntStream.range(0, it.getValue().size())
                         .mapToObj(number -> found(it.getKey(), it.getValue().get(number), number)))
                 .toList();
-        Map<String, FrozenPapers> there = new HashMap<>();
+        Map<String, FrozenDocuments> there = new HashMap<>();
         List<String> addresses =
                 found.stream().map(Found::address).filter(Objects::nonNull).toList();
         frozen.forEach(it -> it.there(addresses).forEach(address -> there.put(address, it)));
@@ -90,7 +90,7 @@ class ProofSubmittedDocuments {
                 sha256,
                 Optional.ofNullable(given.address())
                         .or(() -> addressFromMatter(given))
-                        .filter(it -> frozen.stream().anyMatch(module -> module.lieAt(it)))
+                        .filter(it -> frozen.stream().anyMatch(module -> module.handles(it)))
                         .orElse(null));
     }
 
@@ -99,12 +99,12 @@ class ProofSubmittedDocuments {
         return Ids.find(given.item())
                 .flatMap(it -> rounds.ofItem(it).stream().findFirst())
                 .flatMap(it -> it.item().papers().stream()
-                        .filter(paper -> paper.name().equals(given.name()))
-                        .map(org.hito.council.item.Paper::href)
+                        .filter(itemDocument -> itemDocument.name().equals(given.name()))
+                        .map(org.hito.council.item.ItemDocument::href)
                         .findFirst());
     }
 
-    private Stream<ProofDocument> of(Found it, @Nullable FrozenPapers texts, Map<String, String> files) {
+    private Stream<ProofDocument> of(Found it, @Nullable FrozenDocuments texts, Map<String, String> files) {
         Supplier<String> name = () -> titles.say(it.given.name());
         AuditValueLocation auditValueLocation = it.given.place();
         ProofDocumentOwner proofDocumentOwner = ProofDocumentOwner.of(auditValueLocation.stream());
@@ -141,7 +141,7 @@ class ProofSubmittedDocuments {
      * its page.
      */
     private byte[] page(
-            Found found, FrozenPapers texts, Supplier<String> name, Map<String, String> files, Locale language) {
+            Found found, FrozenDocuments texts, Supplier<String> name, Map<String, String> files, Locale language) {
         String address = Objects.requireNonNull(found.address);
         try {
             return render(
@@ -164,7 +164,7 @@ class ProofSubmittedDocuments {
 
     private byte[] render(
             Found found,
-            ReadablePapers.@Nullable Readable paper,
+            FrozenDocumentRenderer.@Nullable RenderedDocument paper,
             Supplier<String> name,
             Map<String, String> files,
             Locale language) {

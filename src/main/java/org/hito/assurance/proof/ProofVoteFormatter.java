@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.council.condition.ConditionList;
-import org.hito.council.condition.FollowedCondition;
+import org.hito.council.condition.TrackedCondition;
 import org.hito.council.item.FrozenText;
 import org.hito.council.item.ItemTitles;
 import org.hito.council.round.Ballot;
@@ -21,7 +21,7 @@ import org.hito.council.round.RecusalClaim;
 import org.hito.council.round.RecusalKind;
 import org.hito.council.round.RollSeat;
 import org.hito.council.round.Round;
-import org.hito.council.rule.Reason;
+import org.hito.council.rule.RuleMessage;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.platform.web.Moments;
@@ -120,10 +120,10 @@ class ProofVoteFormatter {
      * @param papers the proof's documents, which include the evidence files
      */
     List<Vote> of(List<Round> rounds, Predicate<Round> read, List<ProofDocument> papers) {
-        Map<UUID, List<FollowedCondition>> set = conditions
+        Map<UUID, List<TrackedCondition>> set = conditions
                 .ofRounds(rounds.stream().map(Round::id).toList())
                 .stream()
-                .collect(Collectors.groupingBy(FollowedCondition::round));
+                .collect(Collectors.groupingBy(TrackedCondition::round));
         return rounds.stream()
                 .map(it -> of(
                         it,
@@ -135,9 +135,9 @@ class ProofVoteFormatter {
                 .toList();
     }
 
-    private Condition condition(FollowedCondition condition, List<ProofDocument> papers) {
-        FollowedCondition.Settled settled = condition.settled();
-        FollowedCondition.Evidence shown = condition.evidence();
+    private Condition condition(TrackedCondition condition, List<ProofDocument> papers) {
+        TrackedCondition.Settled settled = condition.settled();
+        TrackedCondition.Evidence shown = condition.evidence();
         return new Condition(
                 condition.text(),
                 message("status." + condition.status()),
@@ -178,11 +178,11 @@ class ProofVoteFormatter {
                         .map(it -> seat(round, it, read, sitting, byPhone.get(it.seat())))
                         .toList(),
                 conditions,
-                sentences(round.ruleInWords()),
+                sentences(round.ruleDescription()),
                 round.ruleVersion());
     }
 
-    private List<String> sentences(List<Reason> reasons) {
+    private List<String> sentences(List<RuleMessage> reasons) {
         Locale language = LocaleContextHolder.getLocale();
         return reasons.stream().map(it -> it.in(messages, language)).toList();
     }

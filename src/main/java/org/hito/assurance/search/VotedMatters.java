@@ -79,7 +79,7 @@ class VotedMatters {
     }
 
     private Stream<String> composed(String word, Locale language) {
-        return titles.keptFor(word, language).stream()
+        return titles.storedVariants(word, language).stream()
                 .map(it -> SearchWords.literally(SearchWords.whole(it)).replaceAll("\\{\\d}", "%") + "%");
     }
 }

@@ -77,7 +77,7 @@ class MilestoneReader implements SubmissionReader {
         }
         FrozenDossier current = submitted.get(submitted.size() - 1);
         if (!current.item().equals(item.id())) {
-            rounds.papersMustBeOpen(current.item());
+            rounds.requireDocumentAccess(current.item());
         }
         JsonNode content = json.readTree(current.content());
         FrozenDossier earlier = submitted.size() > 1 ? submitted.get(submitted.size() - 2) : null;
@@ -86,7 +86,7 @@ class MilestoneReader implements SubmissionReader {
                 gaps(content),
                 risks(content),
                 it -> it.phase() == item.phase(),
-                earlier != null && rounds.papersOpen(earlier.item()) ? compare(earlier, content) : null));
+                earlier != null && rounds.mayReadDocuments(earlier.item()) ? compare(earlier, content) : null));
     }
 
     /** The gaps as the director justified them or, without that step, the findings of the failed checks. */

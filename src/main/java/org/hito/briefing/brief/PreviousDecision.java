@@ -8,7 +8,7 @@ import org.hito.briefing.brief.Brief.Line;
 import org.hito.briefing.brief.Brief.Section;
 import org.hito.briefing.brief.SubmissionReader.Previous;
 import org.hito.council.condition.ConditionList;
-import org.hito.council.condition.FollowedCondition;
+import org.hito.council.condition.TrackedCondition;
 import org.hito.council.item.Item;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundAccess;
@@ -34,7 +34,7 @@ class PreviousDecision {
 
     List<Section> of(Item item, @Nullable Previous previous) {
         UUID earlier = previous == null ? item.supersedes() : previous.item();
-        if (earlier == null || !access.papersOpen(earlier)) {
+        if (earlier == null || !access.mayReadDocuments(earlier)) {
             return List.of();
         }
         List<Line> answers = previous == null ? List.of() : previous.answers();
@@ -65,8 +65,8 @@ class PreviousDecision {
                 .toList();
     }
 
-    private Line line(FollowedCondition condition) {
-        FollowedCondition.Evidence evidence = condition.evidence();
+    private Line line(TrackedCondition condition) {
+        TrackedCondition.Evidence evidence = condition.evidence();
         return new Line(
                 texts.get("status." + condition.status()),
                 condition.text(),

@@ -62,7 +62,7 @@ class YearReader implements SubmissionReader {
                 .max(Comparator.comparingInt(YearPaper::number))
                 .map(it -> new Previous(
                         Objects.requireNonNull(it.item()), values(year).changesSince(values(view(it))), List.of()))
-                .filter(it -> rounds.papersOpen(it.item()))
+                .filter(it -> rounds.mayReadDocuments(it.item()))
                 .orElse(null);
         List<Line> cost = year.actions().stream()
                 .flatMap(it -> Stream.ofNullable(it.money()))

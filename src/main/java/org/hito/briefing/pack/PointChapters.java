@@ -14,7 +14,7 @@ import org.hito.council.item.FrozenText;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.ItemTitles;
-import org.hito.council.item.Paper;
+import org.hito.council.item.ItemDocument;
 import org.hito.council.round.ChairCandidates;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundAccess;
@@ -72,8 +72,8 @@ class PointChapters {
     }
 
     boolean isRecused(AgendaPoint point) {
-        return !access.papersOpen(point.item())
-                || round(point).filter(it -> it.papersClosedTo(actor.person())).isPresent();
+        return !access.mayReadDocuments(point.item())
+                || round(point).filter(it -> it.documentsHiddenFrom(actor.person())).isPresent();
     }
 
     /** A point for information without documents needs no page: its text is printed on the agenda. */
@@ -87,8 +87,8 @@ class PointChapters {
         Item item = rounds.item(point.item());
         Optional<Round> round = round(point);
         List<PackDocument> all = new ArrayList<>();
-        for (Paper paper : item.papers()) {
-            all.addAll(documents.of(session, paper, files));
+        for (ItemDocument itemDocument : item.papers()) {
+            all.addAll(documents.of(session, itemDocument, files));
         }
         View view = new View(
                 point,

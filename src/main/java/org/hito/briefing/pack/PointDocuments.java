@@ -9,12 +9,12 @@ import java.util.regex.Pattern;
 import org.hito.briefing.brief.IfPermitted;
 import org.hito.briefing.pack.PackDocument.Omission;
 import org.hito.council.item.ItemTitles;
-import org.hito.council.item.Paper;
+import org.hito.council.item.ItemDocument;
 import org.hito.council.minutes.MinutesAccess;
-import org.hito.council.minutes.MinutesPaper;
-import org.hito.council.session.AgendaPaper;
-import org.hito.council.session.AgendaPapers;
-import org.hito.council.session.KeepPapers;
+import org.hito.council.minutes.MinutesPdf;
+import org.hito.council.session.AgendaDocument;
+import org.hito.council.session.AgendaDocumentTable;
+import org.hito.council.session.AgendaAttachments;
 import org.hito.council.session.Session;
 import org.hito.creation.dossier.DossierPaper;
 import org.hito.creation.dossier.FrozenDossier;
@@ -44,10 +44,10 @@ class PointDocuments {
     private static final Pattern YEAR = Pattern.compile("/initiatives/([^/]+)/years/(\\d+)/papers/(\\d+)");
     private static final Pattern PROJECT = Pattern.compile("/projects/([^/]+)/sheets/(\\d+)");
 
-    private final KeepPapers attachmentAccess;
-    private final AgendaPapers attachments;
+    private final AgendaAttachments attachmentAccess;
+    private final AgendaDocumentTable attachments;
     private final MinutesAccess minutesAccess;
-    private final MinutesPaper minutes;
+    private final MinutesPdf minutes;
     private final VisibleDossiers dossiers;
     private final DossierPaper dossierPaper;
     private final VisibleYears years;
@@ -58,10 +58,10 @@ class PointDocuments {
     private final JsonMapper json;
 
     PointDocuments(
-            KeepPapers attachmentAccess,
-            AgendaPapers attachments,
+            AgendaAttachments attachmentAccess,
+            AgendaDocumentTable attachments,
             MinutesAccess minutesAccess,
-            MinutesPaper minutes,
+            MinutesPdf minutes,
             VisibleDossiers dossiers,
             DossierPaper dossierPaper,
             VisibleYears years,
@@ -96,8 +96,8 @@ class PointDocuments {
     }
 
     /** The document, followed by its annexes. */
-    List<PackDocument> of(Session session, Paper paper, PackFiles files) throws IOException {
-        Request request = new Request(session, titles.say(paper.name()), paper.href(), files);
+    List<PackDocument> of(Session session, ItemDocument itemDocument, PackFiles files) throws IOException {
+        Request request = new Request(session, titles.say(itemDocument.name()), itemDocument.href(), files);
         try {
             return fetch(request);
         } catch (NotFound | NotAllowed rejected) {
@@ -110,7 +110,7 @@ class PointDocuments {
     private List<PackDocument> fetch(Request request) throws IOException {
         Matcher path = ATTACHMENT.matcher(request.path());
         if (path.matches()) {
-            AgendaPaper file = attachmentAccess.readable(request.session(), Ids.of(path.group(1)));
+            AgendaDocument file = attachmentAccess.readable(request.session(), Ids.of(path.group(1)));
             return List.of(request.files().attach(attachments.download(file), request.path()));
         }
         if (path.usePattern(MINUTES).matches()) {

@@ -3,7 +3,7 @@ package org.hito.council.advisory;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
-import org.hito.council.item.Paper;
+import org.hito.council.item.ItemDocument;
 import org.hito.initiative.Phase;
 import org.jspecify.annotations.Nullable;
 
@@ -20,5 +20,5 @@ public record AdviceQuestion(
         @Nullable UUID project,
         String title,
         String text,
-        List<Paper> papers,
+        List<ItemDocument> papers,
         Instant deadline) {}

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param given null until the adviser has answered
  */
 public record Adviser(
-        UUID seat, int ordinal, UUID person, String institution, @Nullable FirmPost post, @Nullable Given given) {
+        UUID seat, int ordinal, UUID person, String institution, @Nullable FirmPost post, @Nullable Answer given) {
 
     /** A personal opinion with its reason. */
-    public record Given(Opinion opinion, String grounds, Instant at) {}
+    public record Answer(Opinion opinion, String grounds, Instant at) {}
 }

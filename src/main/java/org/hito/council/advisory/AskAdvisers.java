@@ -15,13 +15,13 @@ public class AskAdvisers {
 
     private final OpinionTable table;
     private final Bodies bodies;
-    private final OpinionTrail trail;
+    private final OpinionAuditWriter auditLog;
     private final Clock clock;
 
-    AskAdvisers(OpinionTable table, Bodies bodies, OpinionTrail trail, Clock clock) {
+    AskAdvisers(OpinionTable table, Bodies bodies, OpinionAuditWriter auditLog, Clock clock) {
         this.table = table;
         this.bodies = bodies;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.clock = clock;
     }
 
@@ -51,7 +51,7 @@ public class AskAdvisers {
                 null,
                 advisers);
         table.add(request);
-        trail.asked(request);
+        auditLog.asked(request);
         return Optional.of(request.id());
     }
 }

@@ -41,7 +41,7 @@ public class CloseConsultation
     static final String PROCESS = "advisory-opinion";
 
     private final OpinionTable table;
-    private final OpinionTrail trail;
+    private final OpinionAuditWriter auditLog;
     private final Consultations consultations;
     private final InitiativeAccess access;
     private final Processes processes;
@@ -50,14 +50,14 @@ public class CloseConsultation
 
     CloseConsultation(
             OpinionTable table,
-            OpinionTrail trail,
+            OpinionAuditWriter auditLog,
             Consultations consultations,
             InitiativeAccess access,
             Processes processes,
             CurrentActor currentActor,
             Clock clock) {
         this.table = table;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.consultations = consultations;
         this.access = access;
         this.processes = processes;
@@ -80,7 +80,7 @@ public class CloseConsultation
     }
 
     private OpinionContext context(OpinionRequest request) {
-        return new OpinionContext(request, consultations.standing(List.of(request)));
+        return new OpinionContext(request, consultations.viewer(List.of(request)));
     }
 
     @Override
@@ -124,6 +124,6 @@ public class CloseConsultation
     void end(OpinionRequest request, ConsultationEnd how, @Nullable UUID by, @Nullable String grounds) {
         OpinionRequest.End end = new OpinionRequest.End(clock.instant(), how, by, grounds);
         table.end(request.id(), end);
-        trail.closed(request, end);
+        auditLog.closed(request, end);
     }
 }

@@ -69,10 +69,10 @@ public class Consultations {
     }
 
     /** The current user's relation to these consultations. */
-    public OpinionStanding standing(Collection<OpinionRequest> requests) {
+    public ConsultationViewer viewer(Collection<OpinionRequest> requests) {
         UUID person = currentActor.person();
         Set<UUID> about = requests.stream().map(OpinionRequest::initiative).collect(Collectors.toSet());
-        return new OpinionStanding(
+        return new ConsultationViewer(
                 person,
                 clock.instant(),
                 bodies.seatsOf(person).stream()
@@ -92,7 +92,7 @@ public class Consultations {
 
     private OpinionRequest known(UUID id) {
         OpinionRequest request = table.get(id);
-        return seen(request, sight(request)).orElseThrow(() -> new NotFound("problem.opinion-not-found"));
+        return visiblePart(request, sight(request)).orElseThrow(() -> new NotFound("problem.opinion-not-found"));
     }
 
     /** The initiative's consultations that the current user can see, newest first. */
@@ -103,27 +103,27 @@ public class Consultations {
     private List<OpinionRequest> in(Initiative initiative) {
         Sight sight = access.sight(initiative);
         return table.ofInitiative(initiative.id()).stream()
-                .flatMap(it -> seen(it, sight).stream())
+                .flatMap(it -> visiblePart(it, sight).stream())
                 .toList();
     }
 
     /** The body's consultations that the current user can see, newest first. A page may have fewer items than the limit. */
-    public PageOf<OpinionRequest> before(UUID body, @Nullable String after, int limit) {
+    public PageOf<OpinionRequest> ofBody(UUID body, @Nullable String after, int limit) {
         return PageOf.cut(
                         table.ofBody(body, Cursor.parse(after, 2), limit + 1),
                         limit,
                         it -> Cursor.of(it.askedAt(), it.id()))
-                .with(this::seen);
+                .with(this::visiblePart);
     }
 
-    private List<OpinionRequest> seen(List<OpinionRequest> requests) {
+    private List<OpinionRequest> visiblePart(List<OpinionRequest> requests) {
         Map<UUID, Initiative> about =
                 initiatives
                         .all(requests.stream().map(OpinionRequest::initiative).collect(Collectors.toSet()))
                         .stream()
                         .collect(Collectors.toMap(Initiative::id, Function.identity()));
         return requests.stream()
-                .flatMap(it -> seen(it, access.sight(Objects.requireNonNull(about.get(it.initiative())))).stream())
+                .flatMap(it -> visiblePart(it, access.sight(Objects.requireNonNull(about.get(it.initiative())))).stream())
                 .toList();
     }
 
@@ -141,8 +141,8 @@ public class Consultations {
     }
 
     /** The number of advisers in each consultation, regardless of how many the user can see. */
-    public Map<UUID, Integer> asked(Collection<OpinionRequest> requests) {
-        return table.asked(requests.stream().map(OpinionRequest::id).toList());
+    public Map<UUID, Integer> adviserCounts(Collection<OpinionRequest> requests) {
+        return table.adviserCounts(requests.stream().map(OpinionRequest::id).toList());
     }
 
     /** Loads a consultation for its process, without a permission check. */
@@ -160,7 +160,7 @@ public class Consultations {
     }
 
     /** While a consultation is open, advisers see only their own opinion, so that each is independent. */
-    private Optional<OpinionRequest> seen(OpinionRequest request, Sight sight) {
+    private Optional<OpinionRequest> visiblePart(OpinionRequest request, Sight sight) {
         List<Adviser> own = own(request);
         return switch (sight) {
             case AUDIT, TEAM -> Optional.of(request);
@@ -179,7 +179,7 @@ public class Consultations {
     }
 
     private boolean closedTo(OpinionRequest request) {
-        return rounds.papersClosed(request.initiative()).cover(request.askedAt());
+        return rounds.restrictedDocuments(request.initiative()).cover(request.askedAt());
     }
 
     private List<Adviser> own(OpinionRequest request) {

@@ -20,17 +20,17 @@ public class GiveOpinion {
 
     private final OpinionTable table;
     private final Consultations consultations;
-    private final OpinionTrail trail;
+    private final OpinionAuditWriter auditLog;
     private final CurrentActor currentActor;
 
-    GiveOpinion(OpinionTable table, Consultations consultations, OpinionTrail trail, CurrentActor currentActor) {
+    GiveOpinion(OpinionTable table, Consultations consultations, OpinionAuditWriter auditLog, CurrentActor currentActor) {
         this.table = table;
         this.consultations = consultations;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.currentActor = currentActor;
     }
 
-    public Permission permission(OpinionRequest request, OpinionStanding reader) {
+    public Permission permission(OpinionRequest request, ConsultationViewer reader) {
         Adviser asked = request.adviser(reader.person()).orElse(null);
         return reader.whileOpen(
                         request,
@@ -50,10 +50,10 @@ public class GiveOpinion {
         Adviser adviser = request.adviser(currentActor.person())
                 .filter(it -> it.seat().equals(seat) && currentActor.get().kind() == Actor.Kind.PERSON)
                 .orElseThrow(() -> new NotAllowed("problem.opinion-in-person"));
-        OpinionStanding reader = consultations.standing(List.of(request));
+        ConsultationViewer reader = consultations.viewer(List.of(request));
         permission(request, reader).require();
-        Adviser.Given given = new Adviser.Given(opinion, grounds.strip(), reader.now());
-        table.give(id, seat, given);
-        trail.given(request, adviser, given);
+        Adviser.Answer answer = new Adviser.Answer(opinion, grounds.strip(), reader.now());
+        table.give(id, seat, answer);
+        auditLog.given(request, adviser, answer);
     }
 }

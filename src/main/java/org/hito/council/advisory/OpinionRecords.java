@@ -18,8 +18,8 @@ import org.hito.audit.record.RecordType;
 import org.hito.audit.record.SearchScope;
 import org.hito.audit.record.Searchable;
 import org.hito.audit.record.AuditedRows;
-import org.hito.council.item.OwnPapers;
-import org.hito.council.item.ReaderScope;
+import org.hito.council.item.SubmittedDocuments;
+import org.hito.council.item.ItemVisibilitySql;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -183,7 +183,7 @@ class OpinionRecords implements RecordDeclaration {
             }
         }
         request.put(EVIDENCE, said);
-        request.put(PAPERS, OwnPapers.kept(request.get(PAPERS)));
+        request.put(PAPERS, SubmittedDocuments.fromStored(request.get(PAPERS)));
     }
 
     /** The rule of {@link Consultations#visible} as SQL. */
@@ -198,6 +198,6 @@ class OpinionRecords implements RecordDeclaration {
                                                        WHERE i.project = it.project AND i.body = ANY (:bodies)))
                   ELSE n.advisory_body = ANY (:bodies) END FROM initiative n WHERE n.id = it.initiative)
                 """
-                .formatted(scope.worksIn("it.initiative"), ReaderScope.recusedFromLatest("n.id"), ReaderScope.RECUSED);
+                .formatted(scope.worksIn("it.initiative"), ItemVisibilitySql.recusedFromLatest("n.id"), ItemVisibilitySql.RECUSED);
     }
 }

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.council.item.Paper;
+import org.hito.council.item.ItemDocument;
 import org.hito.initiative.Phase;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +24,7 @@ public record OpinionRequest(
         @Nullable UUID project,
         String title,
         String text,
-        List<Paper> papers,
+        List<ItemDocument> papers,
         Instant askedAt,
         Instant deadline,
         @Nullable End end,

@@ -149,7 +149,7 @@ class OpinionTable {
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    Map<UUID, Integer> asked(Collection<UUID> requests) {
+    Map<UUID, Integer> adviserCounts(Collection<UUID> requests) {
         return jdbc
                 .sql("SELECT request, count(*) FROM council_opinion WHERE request = ANY (?) GROUP BY request")
                 .param(requests.toArray(UUID[]::new))
@@ -159,9 +159,9 @@ class OpinionTable {
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    void give(UUID request, UUID seat, Adviser.Given given) {
+    void give(UUID request, UUID seat, Adviser.Answer answer) {
         jdbc.sql("UPDATE council_opinion SET opinion = ?, grounds = ?, given_at = ? WHERE request = ? AND seat = ?")
-                .params(given.opinion().name(), given.grounds(), Timestamp.from(given.at()), request, seat)
+                .params(answer.opinion().name(), answer.grounds(), Timestamp.from(answer.at()), request, seat)
                 .update();
     }
 

@@ -44,7 +44,7 @@ public class AddBody implements InputCommand<None, AddBody.NewBody, Body> {
     private final RuleVersions versions;
     private final BodyOfInitiative ofInitiative;
     private final CommunityCalendar calendar;
-    private final BodyTrail trail;
+    private final BodyAuditWriter auditLog;
     private final CurrentActor currentActor;
     private final Clock clock;
 
@@ -54,7 +54,7 @@ public class AddBody implements InputCommand<None, AddBody.NewBody, Body> {
             RuleVersions versions,
             BodyOfInitiative ofInitiative,
             CommunityCalendar calendar,
-            BodyTrail trail,
+            BodyAuditWriter auditLog,
             CurrentActor currentActor,
             Clock clock) {
         this.administration = administration;
@@ -62,7 +62,7 @@ public class AddBody implements InputCommand<None, AddBody.NewBody, Body> {
         this.versions = versions;
         this.ofInitiative = ofInitiative;
         this.calendar = calendar;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.currentActor = currentActor;
         this.clock = clock;
     }
@@ -139,7 +139,7 @@ public class AddBody implements InputCommand<None, AddBody.NewBody, Body> {
             throw StateMoved.slip("problem.body-exists", name);
         }
         versions.add(new RuleVersion(body.id(), 1, calendar.dayOf(now), rule, currentActor.person(), now));
-        trail.added(body, calendar.dayOf(now));
+        auditLog.added(body, calendar.dayOf(now));
         if (initiative != null) {
             ofInitiative.assign(initiative, body, null);
         }

@@ -30,19 +30,19 @@ public class AddSeat implements InputCommand<Body, AddSeat.NewSeat, Body> {
     private final Administration administration;
     private final BodyTable table;
     private final AdviserFirms firms;
-    private final BodyTrail trail;
+    private final BodyAuditWriter auditLog;
     private final CommunityCalendar calendar;
 
     AddSeat(
             Administration administration,
             BodyTable table,
             AdviserFirms firms,
-            BodyTrail trail,
+            BodyAuditWriter auditLog,
             CommunityCalendar calendar) {
         this.administration = administration;
         this.table = table;
         this.firms = firms;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.calendar = calendar;
     }
 
@@ -84,11 +84,11 @@ public class AddSeat implements InputCommand<Body, AddSeat.NewSeat, Body> {
         if (full(body.kind(), seats.size())) {
             throw new StateMoved("problem.nine-advisers", ADVISERS);
         }
-        UUID firm = body.kind() == BodyKind.ADVISORY_COUNCIL ? firms.mustTake(body, institution, seats) : null;
+        UUID firm = body.kind() == BodyKind.ADVISORY_COUNCIL ? firms.requireFirmWithoutSeat(body, institution, seats) : null;
         int ordinal = table.nextOrdinal(body.id());
         Seat seat = Seat.vacant(body.id(), ordinal, position, institution.strip(), sector, firm);
         table.add(seat);
-        trail.added(seat);
+        auditLog.added(seat);
         return seat.id();
     }
 }

@@ -41,28 +41,28 @@ public class AdviserFirms {
      * @param strangers the seats of institutions outside the cluster
      * @param twice the seats of a firm that has two, because two firms with seats merged
      */
-    public record Found(Set<UUID> strangers, Set<UUID> twice) {
+    public record SeatWarnings(Set<UUID> strangers, Set<UUID> twice) {
 
-        static final Found NOTHING = new Found(Set.of(), Set.of());
+        static final SeatWarnings NOTHING = new SeatWarnings(Set.of(), Set.of());
     }
 
     /** Returns no warnings unless the user can see the initiative or is an administrator. */
-    public Found found(Body body, List<Seat> seats) {
+    public SeatWarnings warnings(Body body, List<Seat> seats) {
         UUID initiative = body.initiative();
         if (body.kind() != BodyKind.ADVISORY_COUNCIL || initiative == null || !concerned(initiative)) {
-            return Found.NOTHING;
+            return SeatWarnings.NOTHING;
         }
         KnownFirms known = firms.known(initiative);
-        return new Found(ids(seats, seat -> seat.firmAmong(known).isEmpty()), ids(seats, seat -> seat.firmAmong(known)
+        return new SeatWarnings(ids(seats, seat -> seat.firmAmong(known).isEmpty()), ids(seats, seat -> seat.firmAmong(known)
                 .filter(firm -> seated(known, firm, seats) > 1)
                 .isPresent()));
     }
 
     /** Returns the firm for a new seat. Throws if it is not in the cluster or already has a seat. */
-    UUID mustTake(Body body, String institution, List<Seat> seats) {
+    UUID requireFirmWithoutSeat(Body body, String institution, List<Seat> seats) {
         UUID initiative = initiative(body);
         KnownFirms known = firms.known(initiative);
-        UUID firm = known.named(institution).orElseThrow(() -> stranger(institution, initiative));
+        UUID firm = known.named(institution).orElseThrow(() -> notInCluster(institution, initiative));
         if (seated(known, firm, seats) > 0) {
             throw new StateMoved("problem.institution-has-seat", institution);
         }
@@ -70,10 +70,10 @@ public class AdviserFirms {
     }
 
     /** Throws unless the seat's firm is in the cluster and has no other adviser. */
-    void mustSpeak(Body body, Seat seat, List<Seat> seats) {
+    void requireSoleAdviser(Body body, Seat seat, List<Seat> seats) {
         UUID initiative = initiative(body);
         KnownFirms known = firms.known(initiative);
-        UUID firm = seat.firmAmong(known).orElseThrow(() -> stranger(seat.institution(), initiative));
+        UUID firm = seat.firmAmong(known).orElseThrow(() -> notInCluster(seat.institution(), initiative));
         List<Seat> others = seats.stream()
                 .filter(other -> other.holder() != null && !other.id().equals(seat.id()))
                 .toList();
@@ -83,7 +83,7 @@ public class AdviserFirms {
     }
 
     /** Firms of the cluster that have no seat yet. */
-    public List<String> free(Body body, List<Seat> seats) {
+    public List<String> firmsWithoutSeat(Body body, List<Seat> seats) {
         UUID initiative = body.initiative();
         if (body.kind() != BodyKind.ADVISORY_COUNCIL || initiative == null || !concerned(initiative)) {
             return List.of();
@@ -116,7 +116,7 @@ public class AdviserFirms {
         return initiative;
     }
 
-    private StateMoved stranger(String institution, UUID initiative) {
+    private StateMoved notInCluster(String institution, UUID initiative) {
         return new StateMoved(
                 "problem.adviser-of-no-firm",
                 institution,

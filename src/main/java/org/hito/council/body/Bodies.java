@@ -86,23 +86,23 @@ public class Bodies implements SeatsOfPerson {
     }
 
     /** The seats elected as chair whose term has not begun, with its first day. */
-    public Map<UUID, LocalDate> chairsToCome(UUID body) {
+    public Map<UUID, LocalDate> chairsElect(UUID body) {
         return table.chairsAfter(body, calendar.today());
     }
 
     @Override
     public List<HeldSeat> seatsOf(UUID person) {
-        return past.now(() -> seatsThen(person));
+        return past.now(() -> seatsAsOf(person));
     }
 
     @Override
-    public List<HeldSeat> seatsThen(UUID person) {
+    public List<HeldSeat> seatsAsOf(UUID person) {
         return ReadOnce.read(new SeatsOf(person), () -> table.heldBy(Set.of(person), calendar.today())
                 .getOrDefault(person, List.of()));
     }
 
     @Override
-    public Map<UUID, List<HeldSeat>> seatsThen(Collection<UUID> people) {
+    public Map<UUID, List<HeldSeat>> seatsAsOf(Collection<UUID> people) {
         return people.isEmpty() ? Map.of() : table.heldBy(people, calendar.today());
     }
 

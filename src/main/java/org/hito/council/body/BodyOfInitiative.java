@@ -19,13 +19,13 @@ class BodyOfInitiative {
 
     private final PendingMatters pending;
     private final Initiatives initiatives;
-    private final CouncilChangeNotices notices;
+    private final CouncilChangeNotifications notifications;
     private final AuditLog auditLog;
 
-    BodyOfInitiative(PendingMatters pending, Initiatives initiatives, CouncilChangeNotices notices, AuditLog auditLog) {
+    BodyOfInitiative(PendingMatters pending, Initiatives initiatives, CouncilChangeNotifications notifications, AuditLog auditLog) {
         this.pending = pending;
         this.initiatives = initiatives;
-        this.notices = notices;
+        this.notifications = notifications;
         this.auditLog = auditLog;
     }
 
@@ -59,7 +59,7 @@ class BodyOfInitiative {
             } else {
                 // Checked again under the initiative's lock, which a submission also takes.
                 movable(initiative).require();
-                notices.send(initiative, initiative.body(), body.id(), grounds);
+                notifications.send(initiative, initiative.body(), body.id(), grounds);
                 initiative.decidedBy(body.id());
             }
             return initiative;

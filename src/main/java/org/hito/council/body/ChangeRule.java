@@ -39,28 +39,28 @@ public class ChangeRule implements InputCommand<Body, ChangeRule.NewRule, RuleVe
     private final BodyTable table;
     private final RuleVersions versions;
     private final CommunityCalendar calendar;
-    private final BodyTrail trail;
+    private final BodyAuditWriter auditLog;
     private final CurrentActor currentActor;
     private final Clock clock;
-    private final CouncilChangeNotices notices;
+    private final CouncilChangeNotifications notifications;
 
     ChangeRule(
             Administration administration,
             BodyTable table,
             RuleVersions versions,
             CommunityCalendar calendar,
-            BodyTrail trail,
+            BodyAuditWriter auditLog,
             CurrentActor currentActor,
             Clock clock,
-            CouncilChangeNotices notices) {
+            CouncilChangeNotifications notifications) {
         this.administration = administration;
         this.table = table;
         this.versions = versions;
         this.calendar = calendar;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.currentActor = currentActor;
         this.clock = clock;
-        this.notices = notices;
+        this.notifications = notifications;
     }
 
     /** @param from the first day on which new rounds use the rule; today if omitted */
@@ -126,15 +126,15 @@ public class ChangeRule implements InputCommand<Body, ChangeRule.NewRule, RuleVe
             throw BadInput.byRule("problem.rule-from-is-past");
         }
         body.kind().mustAccept(rule);
-        ReachableRule.check(rule, table.seats(id, today).size());
+        RuleReachability.check(rule, table.seats(id, today).size());
         RuleVersion before = versions.of(id).get(0);
         if (before.rule().hasSameSettings(rule) && !before.from().isAfter(from)) {
             return before;
         }
         RuleVersion next = new RuleVersion(id, before.version() + 1, from, rule, currentActor.person(), now);
         versions.add(next);
-        trail.ruleChanged(body, before.rule(), next);
-        notices.ruleChanged(body, from);
+        auditLog.ruleChanged(body, before.rule(), next);
+        notifications.ruleChanged(body, from);
         return next;
     }
 }

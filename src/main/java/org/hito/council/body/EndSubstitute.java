@@ -22,13 +22,13 @@ public class EndSubstitute implements ButtonCommand<SeatContext, Body> {
 
     private final Administration administration;
     private final BodyTable table;
-    private final BodyTrail trail;
+    private final BodyAuditWriter auditLog;
     private final ApplicationEventPublisher events;
 
-    EndSubstitute(Administration administration, BodyTable table, BodyTrail trail, ApplicationEventPublisher events) {
+    EndSubstitute(Administration administration, BodyTable table, BodyAuditWriter auditLog, ApplicationEventPublisher events) {
         this.administration = administration;
         this.table = table;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.events = events;
     }
 
@@ -51,6 +51,6 @@ public class EndSubstitute implements ButtonCommand<SeatContext, Body> {
     }
 
     void end(Seat seat, LocalDate lastDay) {
-        table.endSubstitute(seat.id(), lastDay).forEach(it -> trail.substituteTaken(seat, it, lastDay));
+        table.endSubstitute(seat.id(), lastDay).forEach(it -> auditLog.substituteTaken(seat, it, lastDay));
     }
 }

@@ -14,21 +14,21 @@ import org.springframework.transaction.annotation.Transactional;
 public class GiveChair {
 
     private final BodyTable table;
-    private final BodyTrail trail;
+    private final BodyAuditWriter auditLog;
 
-    GiveChair(BodyTable table, BodyTrail trail) {
+    GiveChair(BodyTable table, BodyAuditWriter auditLog) {
         this.table = table;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     /** @param round that elected it */
     @Transactional(propagation = Propagation.MANDATORY)
     public void execute(Seat seat, LocalDate from, UUID round) {
         table.chair(seat.body(), seat.id(), from, round);
-        trail.chairGiven(seat, from, round);
+        auditLog.chairGiven(seat, from, round);
     }
 
     void holderLeft(Seat seat, LocalDate lastDay) {
-        table.endChair(seat.id(), lastDay).forEach(since -> trail.chairEnded(seat, since, lastDay));
+        table.endChair(seat.id(), lastDay).forEach(since -> auditLog.chairEnded(seat, since, lastDay));
     }
 }

@@ -42,7 +42,7 @@ public class GiveSeat
     private final Seating seating;
     private final AdviserFirms firms;
     private final BodyTable table;
-    private final BodyTrail trail;
+    private final BodyAuditWriter auditLog;
     private final Administration administration;
     private final ApplicationEventPublisher events;
     private final GiveChair chairs;
@@ -52,7 +52,7 @@ public class GiveSeat
             Seating seating,
             AdviserFirms firms,
             BodyTable table,
-            BodyTrail trail,
+            BodyAuditWriter auditLog,
             Administration administration,
             ApplicationEventPublisher events,
             GiveChair chairs,
@@ -60,7 +60,7 @@ public class GiveSeat
         this.seating = seating;
         this.firms = firms;
         this.table = table;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.administration = administration;
         this.events = events;
         this.chairs = chairs;
@@ -112,19 +112,19 @@ public class GiveSeat
             if (post == null) {
                 throw new BadInput("problem.post-in-firm");
             }
-            firms.mustSpeak(
+            firms.requireSoleAdviser(
                     locked.body(), locked.seat(), table.seats(locked.body().id(), locked.today()));
         }
         seating.mustBeEligible(holder, since, locked.today());
         Seat seat = locked.seat();
-        seating.mustHaveNoSeat(holder, locked, seat.standsIn(holder));
+        seating.mustHaveNoSeat(holder, locked, seat.hasSubstitute(holder));
         if (table.endedAfter(seatId, since)) {
             throw StateMoved.slip("problem.tenure-overlaps");
         }
         LocalDate lastDay = since.minusDays(1);
-        table.end(seatId, lastDay).forEach(it -> trail.taken(seat, it, lastDay));
+        table.end(seatId, lastDay).forEach(it -> auditLog.taken(seat, it, lastDay));
         table.give(seatId, holder, since, post);
-        trail.given(seat, holder, since, post);
+        auditLog.given(seat, holder, since, post);
         if (!seat.heldBy(holder)) {
             chairs.holderLeft(seat, lastDay);
         }

@@ -40,7 +40,7 @@ public class GiveSubstitute
 
     private final Seating seating;
     private final BodyTable table;
-    private final BodyTrail trail;
+    private final BodyAuditWriter auditLog;
     private final EndSubstitute previous;
     private final Administration administration;
     private final ApplicationEventPublisher events;
@@ -49,14 +49,14 @@ public class GiveSubstitute
     GiveSubstitute(
             Seating seating,
             BodyTable table,
-            BodyTrail trail,
+            BodyAuditWriter auditLog,
             EndSubstitute previous,
             Administration administration,
             ApplicationEventPublisher events,
             Bodies bodies) {
         this.seating = seating;
         this.table = table;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.previous = previous;
         this.administration = administration;
         this.events = events;
@@ -118,7 +118,7 @@ public class GiveSubstitute
         previous.end(seat, since.minusDays(1));
         Seat.Substitute substitute = new Seat.Substitute(person, since, until);
         table.substitute(seat.id(), substitute);
-        trail.substituteGiven(seat, substitute);
+        auditLog.substituteGiven(seat, substitute);
         events.publishEvent(new SeatsChanged(context.body().id()));
         return context.body();
     }

@@ -24,14 +24,14 @@ class PromoterCouncilSetting implements CommunitySetting {
     private final Bodies bodies;
     private final CommunitySettings settings;
     private final PendingMatters pending;
-    private final CouncilChangeNotices notices;
+    private final CouncilChangeNotifications notifications;
 
     PromoterCouncilSetting(
-            Bodies bodies, CommunitySettings settings, PendingMatters pending, CouncilChangeNotices notices) {
+            Bodies bodies, CommunitySettings settings, PendingMatters pending, CouncilChangeNotifications notifications) {
         this.bodies = bodies;
         this.settings = settings;
         this.pending = pending;
-        this.notices = notices;
+        this.notifications = notifications;
     }
 
     @Override
@@ -96,7 +96,7 @@ class PromoterCouncilSetting implements CommunitySetting {
     @EventListener
     void on(SettingChanged changed) {
         if (changed.setting().equals(NAME)) {
-            notices.send(
+            notifications.send(
                     null, Ids.find(changed.before()).orElse(null), UUID.fromString(changed.after()), changed.grounds());
         }
     }

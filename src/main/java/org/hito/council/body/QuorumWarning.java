@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.hito.council.rule.Call;
-import org.hito.council.rule.Reason;
+import org.hito.council.rule.VoteCall;
+import org.hito.council.rule.RuleMessage;
 import org.hito.identity.People;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
@@ -24,7 +24,7 @@ class QuorumWarning implements TaskAside {
     /** Goes to the council only if the amount that the form asks for is large. */
     private static final String PROJECT = "formulate-project";
 
-    private static final Call WRITTEN_VOTE = new Call(false, false);
+    private static final VoteCall WRITTEN_VOTE = new VoteCall(false, false);
 
     private final Initiatives initiatives;
     private final Bodies bodies;
@@ -59,10 +59,10 @@ class QuorumWarning implements TaskAside {
                 .toList();
     }
 
-    private Optional<Reason> obstacle(Initiative initiative) {
+    private Optional<RuleMessage> obstacle(Initiative initiative) {
         UUID id = initiative.body();
         if (id == null) {
-            return Optional.of(Reason.of("problem.no-deciding-body"));
+            return Optional.of(RuleMessage.of("problem.no-deciding-body"));
         }
         Body council = bodies.get(id);
         List<UUID> holders = bodies.seats(id).stream()
@@ -74,7 +74,7 @@ class QuorumWarning implements TaskAside {
                 .count();
         int needed = Math.max(1, council.rule().quorumOf(holders.size(), WRITTEN_VOTE));
         return voters < needed
-                ? Optional.of(Reason.of("council.warning.no-quorum", council.name(), voters, needed))
+                ? Optional.of(RuleMessage.of("council.warning.no-quorum", council.name(), voters, needed))
                 : Optional.empty();
     }
 }

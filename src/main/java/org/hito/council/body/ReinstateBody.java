@@ -19,7 +19,7 @@ public class ReinstateBody implements ButtonCommand<Body, Body> {
     private final Administration administration;
     private final Bodies bodies;
     private final BodyTable table;
-    private final BodyTrail trail;
+    private final BodyAuditWriter auditLog;
     private final DecideSettings settings;
     private final CommunityCalendar calendar;
 
@@ -27,13 +27,13 @@ public class ReinstateBody implements ButtonCommand<Body, Body> {
             Administration administration,
             Bodies bodies,
             BodyTable table,
-            BodyTrail trail,
+            BodyAuditWriter auditLog,
             DecideSettings settings,
             CommunityCalendar calendar) {
         this.administration = administration;
         this.bodies = bodies;
         this.table = table;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.settings = settings;
         this.calendar = calendar;
     }
@@ -48,7 +48,7 @@ public class ReinstateBody implements ButtonCommand<Body, Body> {
         // An older council would otherwise become the community's council unnoticed.
         bodies.communityCouncil().ifPresent(it -> settings.pin(PromoterCouncilSetting.NAME));
         table.retire(body.id(), null);
-        trail.reinstated(body);
+        auditLog.reinstated(body);
         return table.get(body.id(), calendar.today());
     }
 }

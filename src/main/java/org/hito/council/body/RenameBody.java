@@ -34,7 +34,7 @@ public class RenameBody implements InputCommand<Body, RenameBody.BodyName, Body>
 
     private final Administration administration;
     private final BodyTable table;
-    private final BodyTrail trail;
+    private final BodyAuditWriter auditLog;
     private final CommunityCalendar calendar;
     private final JsonMapper json;
     private final Clock clock;
@@ -42,13 +42,13 @@ public class RenameBody implements InputCommand<Body, RenameBody.BodyName, Body>
     RenameBody(
             Administration administration,
             BodyTable table,
-            BodyTrail trail,
+            BodyAuditWriter auditLog,
             CommunityCalendar calendar,
             JsonMapper json,
             Clock clock) {
         this.administration = administration;
         this.table = table;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.calendar = calendar;
         this.json = json;
         this.clock = clock;
@@ -66,7 +66,7 @@ public class RenameBody implements InputCommand<Body, RenameBody.BodyName, Body>
 
     @Override
     public ChangeLog changes(Body body) {
-        return ChangeLog.of(AuditStream.body(body.id()), BodyTrail.RENAMED);
+        return ChangeLog.of(AuditStream.body(body.id()), BodyAuditWriter.RENAMED);
     }
 
     @Override
@@ -84,7 +84,7 @@ public class RenameBody implements InputCommand<Body, RenameBody.BodyName, Body>
         } catch (DuplicateKeyException taken) {
             throw StateMoved.slip("problem.body-exists", name);
         }
-        trail.renamed(body, name, formerNames);
+        auditLog.renamed(body, name, formerNames);
         return table.get(body.id(), calendar.today());
     }
 }

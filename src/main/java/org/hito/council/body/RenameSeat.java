@@ -31,12 +31,12 @@ public class RenameSeat implements InputCommand<SeatContext, RenameSeat.SeatName
 
     private final Administration administration;
     private final BodyTable table;
-    private final BodyTrail trail;
+    private final BodyAuditWriter auditLog;
 
-    RenameSeat(Administration administration, BodyTable table, BodyTrail trail) {
+    RenameSeat(Administration administration, BodyTable table, BodyAuditWriter auditLog) {
         this.administration = administration;
         this.table = table;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     /** An adviser's seat belongs to a firm, and has that firm's name. */
@@ -61,7 +61,7 @@ public class RenameSeat implements InputCommand<SeatContext, RenameSeat.SeatName
 
     @Override
     public ChangeLog changes(SeatContext context) {
-        return ChangeLog.of(AuditStream.body(context.body().id()), BodyTrail.SEAT_RENAMED)
+        return ChangeLog.of(AuditStream.body(context.body().id()), BodyAuditWriter.SEAT_RENAMED)
                 .about(context.seat().id());
     }
 
@@ -73,7 +73,7 @@ public class RenameSeat implements InputCommand<SeatContext, RenameSeat.SeatName
         Sector sector = Objects.requireNonNullElse(input.sector(), seat.sector());
         if (!institution.equals(seat.institution()) || sector != seat.sector()) {
             table.renameSeat(seat.id(), institution, sector);
-            trail.renamed(seat, institution, sector);
+            auditLog.renamed(seat, institution, sector);
         }
         return context.body();
     }

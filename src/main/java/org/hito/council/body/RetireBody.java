@@ -24,7 +24,7 @@ public class RetireBody implements InputCommand<Body, ReasonRequest, Body> {
     private final Administration administration;
     private final Bodies bodies;
     private final BodyTable table;
-    private final BodyTrail trail;
+    private final BodyAuditWriter auditLog;
     private final PendingMatters pending;
     private final InitiativesOfBody initiatives;
     private final CommunitySettings settings;
@@ -35,7 +35,7 @@ public class RetireBody implements InputCommand<Body, ReasonRequest, Body> {
             Administration administration,
             Bodies bodies,
             BodyTable table,
-            BodyTrail trail,
+            BodyAuditWriter auditLog,
             PendingMatters pending,
             InitiativesOfBody initiatives,
             CommunitySettings settings,
@@ -44,7 +44,7 @@ public class RetireBody implements InputCommand<Body, ReasonRequest, Body> {
         this.administration = administration;
         this.bodies = bodies;
         this.table = table;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.pending = pending;
         this.initiatives = initiatives;
         this.settings = settings;
@@ -88,7 +88,7 @@ public class RetireBody implements InputCommand<Body, ReasonRequest, Body> {
         LocalDate today = calendar.today();
         table.seats(body.id(), today).forEach(it -> vacate.clear(new SeatContext(it, body, today)));
         table.retire(body.id(), today);
-        trail.retired(body, today, grounds);
+        auditLog.retired(body, today, grounds);
         return table.get(body.id(), today);
     }
 }

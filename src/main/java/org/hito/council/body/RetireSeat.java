@@ -20,19 +20,19 @@ public class RetireSeat implements InputCommand<SeatContext, ReasonRequest, Body
 
     private final Administration administration;
     private final BodyTable table;
-    private final BodyTrail trail;
+    private final BodyAuditWriter auditLog;
     private final PendingMatters pending;
     private final VacateSeat vacate;
 
     RetireSeat(
             Administration administration,
             BodyTable table,
-            BodyTrail trail,
+            BodyAuditWriter auditLog,
             PendingMatters pending,
             VacateSeat vacate) {
         this.administration = administration;
         this.table = table;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.pending = pending;
         this.vacate = vacate;
     }
@@ -54,7 +54,7 @@ public class RetireSeat implements InputCommand<SeatContext, ReasonRequest, Body
         check.validate();
         vacate.clear(context);
         table.retireSeat(context.seat().id(), context.today());
-        trail.retired(context.seat(), context.today(), grounds);
+        auditLog.retired(context.seat(), context.today(), grounds);
         return context.body();
     }
 }

@@ -46,7 +46,7 @@ public record Seat(
         return person.equals(holder);
     }
 
-    public boolean standsIn(UUID person) {
+    public boolean hasSubstitute(UUID person) {
         return substitute != null && substitute.person().equals(person);
     }
 }

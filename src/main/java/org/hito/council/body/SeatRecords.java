@@ -68,11 +68,11 @@ class SeatRecords implements RecordDeclaration {
                         "council.seat-taken",
                         "council.substitute-given",
                         "council.substitute-taken",
-                        BodyTrail.RENAMED,
-                        BodyTrail.RETIRED,
-                        BodyTrail.REINSTATED,
-                        BodyTrail.SEAT_RENAMED,
-                        BodyTrail.SEAT_RETIRED)
+                        BodyAuditWriter.RENAMED,
+                        BodyAuditWriter.RETIRED,
+                        BodyAuditWriter.REINSTATED,
+                        BodyAuditWriter.SEAT_RENAMED,
+                        BodyAuditWriter.SEAT_RETIRED)
                 .retainedAs(DECISIONS)
                 .page("/bodies/{id}")
                 .linkedBy("body", 180, bodies::get)
@@ -119,7 +119,7 @@ class SeatRecords implements RecordDeclaration {
                 // Other entries only repeat what the table held at their time.
                 new Comparison(
                         SEAT,
-                        Set.of("council.seat-added", BodyTrail.SEAT_RENAMED),
+                        Set.of("council.seat-added", BodyAuditWriter.SEAT_RENAMED),
                         List.of(SEAT),
                         List.of(INSTITUTION, "sector"),
                         Match.LAST,
@@ -134,18 +134,18 @@ class SeatRecords implements RecordDeclaration {
                         .since("firm"),
                 laterValue(
                         SEAT,
-                        Set.of("council.seat-added", BodyTrail.SEAT_RETIRED),
-                        BodyTrail.RETIRED_ON,
+                        Set.of("council.seat-added", BodyAuditWriter.SEAT_RETIRED),
+                        BodyAuditWriter.RETIRED_ON,
                         "SELECT id AS seat, body, retired_on AS \"retiredOn\" FROM council_seat"),
                 laterValue(
                         "body",
-                        Set.of("council.body-added", BodyTrail.RETIRED, BodyTrail.REINSTATED),
-                        BodyTrail.RETIRED_ON,
+                        Set.of("council.body-added", BodyAuditWriter.RETIRED, BodyAuditWriter.REINSTATED),
+                        BodyAuditWriter.RETIRED_ON,
                         "SELECT id AS body, retired_on AS \"retiredOn\" FROM council_body"),
                 laterValue(
                         "body",
-                        Set.of("council.body-added", BodyTrail.RENAMED),
-                        BodyTrail.FORMER_NAMES,
+                        Set.of("council.body-added", BodyAuditWriter.RENAMED),
+                        BodyAuditWriter.FORMER_NAMES,
                         "SELECT id AS body, former_names AS \"formerNames:json\" FROM council_body"),
                 new Comparison(
                                 SEAT,
@@ -234,7 +234,7 @@ class SeatRecords implements RecordDeclaration {
                         .since(UNTIL),
                 new Comparison(
                                 "body",
-                                Set.of("council.body-added", BodyTrail.RENAMED),
+                                Set.of("council.body-added", BodyAuditWriter.RENAMED),
                                 List.of("body"),
                                 List.of("name", "kind"),
                                 Match.LAST,

@@ -102,7 +102,7 @@ class Seating implements SubjectLoader<SeatContext> {
     void mustHaveNoSeat(UUID person, SeatContext locked, boolean alreadyHere) {
         boolean elsewhere = table.seats(locked.body().id(), locked.today()).stream()
                 .filter(other -> !other.id().equals(locked.seat().id()))
-                .anyMatch(other -> other.heldBy(person) || other.standsIn(person));
+                .anyMatch(other -> other.heldBy(person) || other.hasSubstitute(person));
         if (alreadyHere || elsewhere) {
             throw StateMoved.slip("problem.person-has-seat");
         }

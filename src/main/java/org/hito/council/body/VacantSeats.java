@@ -40,7 +40,7 @@ class VacantSeats implements SeatsToFill {
 
     @Override
     @Transactional
-    public void give(UUID seat, UUID person) {
+    public void assign(UUID seat, UUID person) {
         if (vacant().stream().anyMatch(it -> it.id().equals(seat))) {
             SeatContext context = seating.locked(seat);
             give.permission(context).require();

@@ -21,19 +21,19 @@ import org.springframework.context.ApplicationEventPublisher;
 public class VacateSeat implements ButtonCommand<SeatContext, Body> {
 
     private final BodyTable table;
-    private final BodyTrail trail;
+    private final BodyAuditWriter auditLog;
     private final Administration administration;
     private final ApplicationEventPublisher events;
     private final GiveChair chairs;
 
     VacateSeat(
             BodyTable table,
-            BodyTrail trail,
+            BodyAuditWriter auditLog,
             Administration administration,
             ApplicationEventPublisher events,
             GiveChair chairs) {
         this.table = table;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.administration = administration;
         this.events = events;
         this.chairs = chairs;
@@ -54,7 +54,7 @@ public class VacateSeat implements ButtonCommand<SeatContext, Body> {
     public Body execute(SeatContext context) {
         Seat seat = context.seat();
         LocalDate lastDay = context.today().minusDays(1);
-        table.end(seat.id(), lastDay).forEach(it -> trail.taken(seat, it, lastDay));
+        table.end(seat.id(), lastDay).forEach(it -> auditLog.taken(seat, it, lastDay));
         chairs.holderLeft(seat, lastDay);
         events.publishEvent(new SeatsChanged(context.body().id()));
         return context.body();
@@ -64,7 +64,7 @@ public class VacateSeat implements ButtonCommand<SeatContext, Body> {
     void clear(SeatContext context) {
         Seat seat = context.seat();
         LocalDate lastDay = context.today().minusDays(1);
-        table.endSubstitute(seat.id(), lastDay).forEach(it -> trail.substituteTaken(seat, it, lastDay));
+        table.endSubstitute(seat.id(), lastDay).forEach(it -> auditLog.substituteTaken(seat, it, lastDay));
         execute(context);
     }
 }

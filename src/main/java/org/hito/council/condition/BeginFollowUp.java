@@ -13,9 +13,9 @@ import org.springframework.transaction.annotation.Transactional;
 public class BeginFollowUp {
 
     private final ConditionTable table;
-    private final ConditionToken token;
+    private final ConditionProcess token;
 
-    BeginFollowUp(ConditionTable table, ConditionToken token) {
+    BeginFollowUp(ConditionTable table, ConditionProcess token) {
         this.table = table;
         this.token = token;
     }

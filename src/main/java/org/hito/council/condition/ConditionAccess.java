@@ -35,41 +35,41 @@ public class ConditionAccess {
         this.currentActor = currentActor;
     }
 
-    void mustSee(FollowedCondition condition) {
+    void mustSee(TrackedCondition condition) {
         rounds.visible(condition.round());
     }
 
     /** A user with a conflict of interest in a matter may not act on its conditions either. */
-    void mustNotBeRecused(FollowedCondition condition) {
+    void mustNotBeRecused(TrackedCondition condition) {
         if (!rounds.recusedFrom(List.of(condition.item())).isEmpty()) {
             throw new NotAllowed("problem.recused");
         }
     }
 
     /** The current user's relation to these conditions. */
-    public Standing standing(Collection<FollowedCondition> conditions) {
+    public ConditionPermissions viewer(Collection<TrackedCondition> conditions) {
         UUID person = currentActor.person();
         Set<UUID> chaired = rounds.presided();
-        List<FollowedCondition> own = conditions.stream()
+        List<TrackedCondition> own = conditions.stream()
                 .filter(it -> chaired.contains(it.body()) || it.owner().equals(person))
                 .toList();
-        return new Standing(
+        return new ConditionPermissions(
                 person,
                 chaired,
                 own.isEmpty()
                         ? Set.of()
                         : rounds.recusedFrom(
-                                own.stream().map(FollowedCondition::item).toList()),
+                                own.stream().map(TrackedCondition::item).toList()),
                 deciders(own),
                 initiatives.statuses(own.stream()
-                        .map(FollowedCondition::initiative)
+                        .map(TrackedCondition::initiative)
                         .filter(Objects::nonNull)
                         .collect(Collectors.toSet())));
     }
 
-    private Map<UUID, WaivedBy> deciders(List<FollowedCondition> conditions) {
+    private Map<UUID, WaivedBy> deciders(List<TrackedCondition> conditions) {
         return conditions.stream()
-                .map(FollowedCondition::body)
+                .map(TrackedCondition::body)
                 .distinct()
                 .collect(Collectors.toMap(
                         Function.identity(), it -> bodies.get(it).rule().conditionsBy()));

@@ -28,13 +28,13 @@ public class ConditionDates {
     }
 
     /** The first instant after the due date. */
-    public Instant over(LocalDate due) {
+    public Instant endOfDueDate(LocalDate due) {
         return calendar.startOf(due.plusDays(1));
     }
 
     /** When the condition lapses. It lapses only once. */
-    public Instant lapse(FollowedCondition condition) {
-        return condition.lapsed() == null ? over(condition.due()) : CommunityCalendar.NEVER;
+    public Instant lapse(TrackedCondition condition) {
+        return condition.lapsed() == null ? endOfDueDate(condition.due()) : CommunityCalendar.NEVER;
     }
 
     /**
@@ -54,14 +54,14 @@ public class ConditionDates {
     }
 
     /** If evidence was submitted on time but sent back after the due date, the owner gets five more working days. */
-    LocalDate afterSentBack(FollowedCondition condition) {
+    LocalDate afterSentBack(TrackedCondition condition) {
         LocalDate due = condition.due();
         LocalDate earliest = calendar.dayOf(days.endOfWorkingDay(TIME_AFTER_SENT_BACK, clock.instant()));
         return condition.lapsed() == null && due.isBefore(calendar.today()) ? earliest : due;
     }
 
     /** Whether the date extends the condition. For a lapsed condition it must also be in the future. */
-    boolean moreTime(FollowedCondition condition, LocalDate until) {
+    boolean extendsDeadline(TrackedCondition condition, LocalDate until) {
         return until.isAfter(condition.due()) && (condition.lapsed() == null || until.isAfter(calendar.today()));
     }
 }

@@ -9,7 +9,7 @@ import java.util.UUID;
 import org.hito.audit.record.SearchScope;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
-import org.hito.council.item.ReaderScope;
+import org.hito.council.item.ItemVisibilitySql;
 import org.hito.identity.People;
 import org.hito.platform.Ids;
 import org.hito.platform.NotFound;
@@ -25,13 +25,13 @@ import org.springframework.stereotype.Component;
 @Component
 public class ConditionList implements SubjectLoader<ConditionContext> {
 
-    private static final String VISIBLE = " WHERE " + ReaderScope.over("c.round", "OR c.owner = :person");
+    private static final String VISIBLE = " WHERE " + ItemVisibilitySql.visibleCondition("c.round", "OR c.owner = :person");
 
     private final JdbcClient jdbc;
     private final ConditionTable table;
     private final ConditionAccess conditionAccess;
     private final People people;
-    private final ReaderScope scope;
+    private final ItemVisibilitySql scope;
     private final Past past;
 
     ConditionList(
@@ -39,7 +39,7 @@ public class ConditionList implements SubjectLoader<ConditionContext> {
             ConditionTable table,
             ConditionAccess conditionAccess,
             People people,
-            ReaderScope scope,
+            ItemVisibilitySql scope,
             Past past) {
         this.jdbc = jdbc;
         this.table = table;
@@ -56,11 +56,11 @@ public class ConditionList implements SubjectLoader<ConditionContext> {
      */
     public record Filter(@Nullable UUID initiative, @Nullable UUID body, boolean pending) {}
 
-    public PageOf<FollowedCondition> page(Filter filter, @Nullable String after, int limit) {
+    public PageOf<TrackedCondition> page(Filter filter, @Nullable String after, int limit) {
         return source(filter).page(after, limit);
     }
 
-    public SqlSource<FollowedCondition> source(Filter filter) {
+    public SqlSource<TrackedCondition> source(Filter filter) {
         String select = ConditionTable.CONDITIONS
                 + VISIBLE
                 + (filter.initiative() == null ? "" : " AND i.initiative = :initiative")
@@ -74,7 +74,7 @@ public class ConditionList implements SubjectLoader<ConditionContext> {
     }
 
     /** The conditions of these initiatives that need action by that day and that the current user can see. */
-    public List<FollowedCondition> pending(Collection<UUID> initiatives, LocalDate until) {
+    public List<TrackedCondition> pending(Collection<UUID> initiatives, LocalDate until) {
         return scope.bind(jdbc.sql(ConditionTable.CONDITIONS + VISIBLE + " AND i.initiative = ANY (:initiatives) AND "
                         + ConditionTable.ASKED + " AND c.due <= :until ORDER BY c.due, c.id"))
                 .param("initiatives", initiatives.toArray(UUID[]::new))
@@ -90,7 +90,7 @@ public class ConditionList implements SubjectLoader<ConditionContext> {
      * @param lasts the last day of each period
      * @param most the limit per period
      */
-    public List<FollowedCondition> pending(List<LocalDate> firsts, List<LocalDate> lasts, int most) {
+    public List<TrackedCondition> pending(List<LocalDate> firsts, List<LocalDate> lasts, int most) {
         return scope.bind(jdbc.sql("SELECT found.* FROM unnest(:firsts::date[], :lasts::date[]) AS span (first, last)"
                         + " CROSS JOIN LATERAL (" + ConditionTable.CONDITIONS + VISIBLE + " AND " + ConditionTable.ASKED
                         + " AND c.due BETWEEN span.first AND span.last ORDER BY c.due, c.id LIMIT :most) found"))
@@ -102,7 +102,7 @@ public class ConditionList implements SubjectLoader<ConditionContext> {
     }
 
     /** The conditions that these rounds set, earliest due date first. For users who can see the rounds. */
-    public List<FollowedCondition> ofRounds(Collection<UUID> rounds) {
+    public List<TrackedCondition> ofRounds(Collection<UUID> rounds) {
         return jdbc.sql(ConditionTable.CONDITIONS + " WHERE c.round = ANY (:rounds) ORDER BY c.due, c.id")
                 .param("rounds", rounds.toArray(UUID[]::new))
                 .query(ConditionTable.ROW)
@@ -110,8 +110,8 @@ public class ConditionList implements SubjectLoader<ConditionContext> {
     }
 
     /** Returns the condition if the current user can see it. */
-    public FollowedCondition visible(UUID id) {
-        return past.there("council_condition", "id", id, () -> seen(existing(id)));
+    public TrackedCondition visible(UUID id) {
+        return past.there("council_condition", "id", id, () -> requireVisible(existing(id)));
     }
 
     @Override
@@ -121,7 +121,7 @@ public class ConditionList implements SubjectLoader<ConditionContext> {
 
     @Override
     public ConditionContext lock(Target target) {
-        return context(seen(table.lock(Ids.of(target.text("id")))));
+        return context(requireVisible(table.lock(Ids.of(target.text("id")))));
     }
 
     @Override
@@ -129,15 +129,15 @@ public class ConditionList implements SubjectLoader<ConditionContext> {
         return "/conditions/" + context.condition().id();
     }
 
-    private ConditionContext context(FollowedCondition condition) {
-        return new ConditionContext(condition, conditionAccess.standing(List.of(condition)));
+    private ConditionContext context(TrackedCondition condition) {
+        return new ConditionContext(condition, conditionAccess.viewer(List.of(condition)));
     }
 
-    private FollowedCondition existing(UUID id) {
+    private TrackedCondition existing(UUID id) {
         return table.find(id).orElseThrow(() -> new NotFound("problem.condition-not-found"));
     }
 
-    private FollowedCondition seen(FollowedCondition condition) {
+    private TrackedCondition requireVisible(TrackedCondition condition) {
         if (!condition.owner().equals(people.current().id())) {
             conditionAccess.mustSee(condition);
         }
@@ -156,7 +156,7 @@ public class ConditionList implements SubjectLoader<ConditionContext> {
     }
 
     /** Loads the condition of a task. Having the task is sufficient permission. */
-    public FollowedCondition ofTask(UUID id) {
+    public TrackedCondition ofTask(UUID id) {
         return existing(id);
     }
 
@@ -164,6 +164,6 @@ public class ConditionList implements SubjectLoader<ConditionContext> {
     String searchCondition(SearchScope search) {
         search.bind(scope::bind);
         return "(:related OR it.owner = :person) AND (SELECT %s AND NOT %s FROM council_item i WHERE i.id = it.item)"
-                .formatted(ReaderScope.over("it.round", "OR it.owner = :person"), ReaderScope.RECUSED);
+                .formatted(ItemVisibilitySql.visibleCondition("it.round", "OR it.owner = :person"), ItemVisibilitySql.RECUSED);
     }
 }

@@ -299,9 +299,9 @@ class ConditionRecords implements RecordDeclaration {
                         CONDITION,
                         ENDED,
                         List.of(CONDITION),
-                        List.of(ConditionTrail.SETTLED),
+                        List.of(ConditionAuditWriter.SETTLED),
                         Match.COPY,
-                        conditions("c.settled_at AS \"" + ConditionTrail.SETTLED + "\"", " WHERE c.status = 'OPEN'"),
+                        conditions("c.settled_at AS \"" + ConditionAuditWriter.SETTLED + "\"", " WHERE c.status = 'OPEN'"),
                         (event, end) -> null),
                 // a lapsed condition retains its lapse time, even after late evidence
                 settled(Set.of(LAPSED), "c.lapsed_at", " WHERE c.lapsed_at IS NOT NULL"));
@@ -312,10 +312,10 @@ class ConditionRecords implements RecordDeclaration {
                         CONDITION,
                         events,
                         List.of(CONDITION),
-                        List.of(ConditionTrail.SETTLED),
+                        List.of(ConditionAuditWriter.SETTLED),
                         Match.COPY,
-                        conditions(column + " AS \"" + ConditionTrail.SETTLED + "\"", which))
-                .since(ConditionTrail.SETTLED);
+                        conditions(column + " AS \"" + ConditionAuditWriter.SETTLED + "\"", which))
+                .since(ConditionAuditWriter.SETTLED);
     }
 
     private Rows conditions(String value) {

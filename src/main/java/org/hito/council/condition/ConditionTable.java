@@ -19,7 +19,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Component
 class ConditionTable {
 
-    static final Rows<FollowedCondition> ROW = Rows.of(FollowedCondition.class);
+    static final Rows<TrackedCondition> ROW = Rows.of(TrackedCondition.class);
 
     /** Ignores settlement or evidence columns of a condition that has neither: such values were written outside Hito. */
     static final String CONDITIONS =
@@ -35,7 +35,7 @@ class ConditionTable {
             """
                     .formatted(BodyNames.at("c.set_at"));
 
-    /** Selects the conditions that still need action; see {@link FollowedCondition#asked}. */
+    /** Selects the conditions that still need action; see {@link TrackedCondition#asked}. */
     static final String ASKED = "(c.status IN ('OPEN', 'SHOWN') OR c.status = 'LAPSED' AND i.kind = 'PROJECT')";
 
     private final JdbcClient jdbc;
@@ -58,11 +58,11 @@ class ConditionTable {
                 .update();
     }
 
-    Optional<FollowedCondition> find(UUID id) {
+    Optional<TrackedCondition> find(UUID id) {
         return jdbc.sql(CONDITIONS + " WHERE c.id = ?").param(id).query(ROW).optional();
     }
 
-    FollowedCondition lock(UUID id) {
+    TrackedCondition lock(UUID id) {
         return jdbc.sql(CONDITIONS + " WHERE c.id = ? FOR UPDATE OF c")
                 .param(id)
                 .query(ROW)
@@ -71,21 +71,21 @@ class ConditionTable {
     }
 
     /** Locks the conditions of an initiative that still need action, in id order. */
-    List<FollowedCondition> lockAsked(UUID initiative) {
+    List<TrackedCondition> lockOutstanding(UUID initiative) {
         return jdbc.sql(CONDITIONS + " WHERE i.initiative = ? AND " + ASKED + " ORDER BY c.id FOR UPDATE OF c")
                 .param(initiative)
                 .query(ROW)
                 .list();
     }
 
-    List<FollowedCondition> lockAskedOf(Collection<UUID> items) {
+    List<TrackedCondition> lockOutstandingOf(Collection<UUID> items) {
         return jdbc.sql(CONDITIONS + " WHERE c.item = ANY (:items) AND " + ASKED + " ORDER BY c.id FOR UPDATE OF c")
                 .param("items", items.toArray(UUID[]::new))
                 .query(ROW)
                 .list();
     }
 
-    List<FollowedCondition> lockDropped(Collection<UUID> items, Instant since) {
+    List<TrackedCondition> lockDropped(Collection<UUID> items, Instant since) {
         return jdbc.sql(CONDITIONS + " WHERE c.item = ANY (:items) AND c.status = 'DROPPED' AND c.settled_at >= :since"
                         + " ORDER BY c.id FOR UPDATE OF c")
                 .param("items", items.toArray(UUID[]::new))
@@ -101,7 +101,7 @@ class ConditionTable {
                 .update();
     }
 
-    void shown(UUID id, FollowedCondition.Evidence evidence) {
+    void shown(UUID id, TrackedCondition.Evidence evidence) {
         jdbc.sql(
                         """
                         UPDATE council_condition SET status = 'SHOWN', shown = ?, evidence = ?, shown_by = ?, shown_at = ?,
@@ -148,7 +148,7 @@ class ConditionTable {
                 .update();
     }
 
-    void owned(UUID id, UUID owner) {
+    void updateOwner(UUID id, UUID owner) {
         jdbc.sql("UPDATE council_condition SET owner = ? WHERE id = ?")
                 .params(owner, id)
                 .update();

@@ -25,13 +25,13 @@ import org.springframework.core.annotation.Order;
 public class ExtendCondition implements InputCommand<ConditionContext, ReasonAndDateRequest, None> {
 
     private final ConditionTable table;
-    private final ConditionToken token;
-    private final ConditionTrail trail;
+    private final ConditionProcess token;
+    private final ConditionAuditWriter auditLog;
 
-    ExtendCondition(ConditionTable table, ConditionToken token, ConditionTrail trail) {
+    ExtendCondition(ConditionTable table, ConditionProcess token, ConditionAuditWriter auditLog) {
         this.table = table;
         this.token = token;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     @Override
@@ -41,7 +41,7 @@ public class ExtendCondition implements InputCommand<ConditionContext, ReasonAnd
 
     @Override
     public Permission precondition(ConditionContext context) {
-        FollowedCondition condition = context.condition();
+        TrackedCondition condition = context.condition();
         return context.standing()
                 .whilePending(condition)
                 .unless(condition.lapsed() != null, () -> new StateMoved("problem.condition-is.LAPSED"))
@@ -52,7 +52,7 @@ public class ExtendCondition implements InputCommand<ConditionContext, ReasonAnd
 
     @Override
     public None execute(ConditionContext context, ReasonAndDateRequest input, InputCheck check) {
-        FollowedCondition condition = context.condition();
+        TrackedCondition condition = context.condition();
         LocalDate until = check.day("until", input.until());
         String grounds = check.grounds(input.grounds());
         check.validate();
@@ -63,7 +63,7 @@ public class ExtendCondition implements InputCommand<ConditionContext, ReasonAnd
         }
         table.extended(condition.id(), grounds, until);
         table.extendedByChair(condition.id());
-        trail.extended(condition, grounds, until);
+        auditLog.extended(condition, grounds, until);
         token.dueMoved(condition.id(), until);
         return None.NONE;
     }

@@ -15,25 +15,25 @@ import org.springframework.transaction.annotation.Transactional;
 @Component
 public class LapseCondition {
 
-    /** Notifications that are withdrawn when the condition is settled or extended; see {@link Lateness}. */
+    /** Notifications that are withdrawn when the condition is settled or extended; see {@link LapseCleanup}. */
     static final String NEAR = "council.condition-due";
 
     static final String LAPSED = "council.condition-lapsed";
 
     private final ConditionTable table;
-    private final ConditionTrail trail;
+    private final ConditionAuditWriter auditLog;
     private final Notices notices;
     private final ApplicationEventPublisher events;
     private final Clock clock;
 
     LapseCondition(
             ConditionTable table,
-            ConditionTrail trail,
+            ConditionAuditWriter auditLog,
             Notices notices,
             ApplicationEventPublisher events,
             Clock clock) {
         this.table = table;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.notices = notices;
         this.events = events;
         this.clock = clock;
@@ -42,11 +42,11 @@ public class LapseCondition {
     /** Lapses the condition. Returns whether that froze a project's money, in which case it may still be met late. */
     @Transactional(propagation = Propagation.MANDATORY)
     public boolean execute(UUID id) {
-        FollowedCondition condition = table.lock(id);
+        TrackedCondition condition = table.lock(id);
         Instant now = clock.instant();
         table.lapsed(id, now);
-        trail.lapsed(condition, now);
-        tell(condition, LAPSED, List.of(owner(condition), Notices.key("chair", condition.body())));
+        auditLog.lapsed(condition, now);
+        sendNotification(condition, LAPSED, List.of(owner(condition), Notices.key("chair", condition.body())));
         events.publishEvent(new ConditionLapsed(
                 id,
                 condition.item(),
@@ -62,14 +62,14 @@ public class LapseCondition {
 
     @Transactional(propagation = Propagation.MANDATORY)
     public void remind(UUID id) {
-        FollowedCondition condition = table.lock(id);
-        trail.reminded(condition);
-        tell(condition, NEAR, List.of(owner(condition)));
+        TrackedCondition condition = table.lock(id);
+        auditLog.reminded(condition);
+        sendNotification(condition, NEAR, List.of(owner(condition)));
         events.publishEvent(
                 new ConditionDue(id, condition.owner(), condition.initiative(), condition.text(), condition.due()));
     }
 
-    private void tell(FollowedCondition condition, String event, List<String> readers) {
+    private void sendNotification(TrackedCondition condition, String event, List<String> readers) {
         notices.put(
                 readers,
                 event,
@@ -83,7 +83,7 @@ public class LapseCondition {
                 condition.initiative());
     }
 
-    private static String owner(FollowedCondition condition) {
+    private static String owner(TrackedCondition condition) {
         return Notices.key("owner", condition.owner());
     }
 }

@@ -14,29 +14,29 @@ import org.springframework.transaction.annotation.Transactional;
 public class ReinstateConditions {
 
     private final ConditionTable table;
-    private final ConditionToken token;
-    private final ConditionTrail trail;
+    private final ConditionProcess token;
+    private final ConditionAuditWriter auditLog;
     private final Initiatives initiatives;
 
-    ReinstateConditions(ConditionTable table, ConditionToken token, ConditionTrail trail, Initiatives initiatives) {
+    ReinstateConditions(ConditionTable table, ConditionProcess token, ConditionAuditWriter auditLog, Initiatives initiatives) {
         this.table = table;
         this.token = token;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.initiatives = initiatives;
     }
 
     /** Each condition keeps its due date, and one that had lapsed is lapsed again. The current director becomes its owner. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void droppedSince(Collection<UUID> items, Instant since) {
-        for (FollowedCondition condition : table.lockDropped(items, since)) {
+        for (TrackedCondition condition : table.lockDropped(items, since)) {
             table.reinstate(condition.id());
-            trail.reinstated(condition);
+            auditLog.reinstated(condition);
             UUID director = initiatives
                     .get(Objects.requireNonNull(condition.initiative()))
                     .directing();
             if (!director.equals(condition.owner())) {
-                table.owned(condition.id(), director);
-                trail.handedOn(condition, director);
+                table.updateOwner(condition.id(), director);
+                auditLog.reassigned(condition, director);
             }
             token.begin(condition.id(), condition.initiative());
         }

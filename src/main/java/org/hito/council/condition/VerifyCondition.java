@@ -21,56 +21,56 @@ public class VerifyCondition {
 
     private final ConditionTable table;
     private final ConditionAccess access;
-    private final ConditionTrail trail;
+    private final ConditionAuditWriter auditLog;
     private final ConditionDates dates;
-    private final Lateness lateness;
+    private final LapseCleanup lapseCleanup;
     private final CurrentActor currentActor;
     private final Clock clock;
 
     VerifyCondition(
             ConditionTable table,
             ConditionAccess access,
-            ConditionTrail trail,
+            ConditionAuditWriter auditLog,
             ConditionDates dates,
-            Lateness lateness,
+            LapseCleanup lapseCleanup,
             CurrentActor currentActor,
             Clock clock) {
         this.table = table;
         this.access = access;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.dates = dates;
-        this.lateness = lateness;
+        this.lapseCleanup = lapseCleanup;
         this.currentActor = currentActor;
         this.clock = clock;
     }
 
     /** Returns the condition with its evidence; fails if the current user is recused. */
-    public FollowedCondition toVerify(UUID id) {
-        FollowedCondition condition = table.find(id).orElseThrow(() -> new NotFound("problem.condition-not-found"));
+    public TrackedCondition toVerify(UUID id) {
+        TrackedCondition condition = table.find(id).orElseThrow(() -> new NotFound("problem.condition-not-found"));
         access.mustNotBeRecused(condition);
         return condition;
     }
 
     @Transactional(propagation = Propagation.MANDATORY)
-    public void enough(UUID id) {
-        FollowedCondition condition = shown(id);
+    public void accept(UUID id) {
+        TrackedCondition condition = lockForVerification(id);
         Instant now = clock.instant();
         table.settle(id, ConditionStatus.MET, currentActor.person(), null, now);
-        trail.met(condition, now);
-        lateness.over(condition);
+        auditLog.met(condition, now);
+        lapseCleanup.clear(condition);
     }
 
     @Transactional(propagation = Propagation.MANDATORY)
     public void sendBack(UUID id, String grounds) {
-        FollowedCondition condition = shown(id);
+        TrackedCondition condition = lockForVerification(id);
         LocalDate due = dates.afterSentBack(condition);
         table.sentBack(id, grounds, due);
-        trail.sentBack(condition, grounds, due);
+        auditLog.sentBack(condition, grounds, due);
     }
 
-    private FollowedCondition shown(UUID id) {
-        FollowedCondition condition = table.lock(id);
-        FollowedCondition.Evidence evidence = condition.evidence();
+    private TrackedCondition lockForVerification(UUID id) {
+        TrackedCondition condition = table.lock(id);
+        TrackedCondition.Evidence evidence = condition.evidence();
         if (condition.status() != ConditionStatus.SHOWN || evidence == null) {
             throw new StateMoved("problem.condition-is." + condition.status());
         }

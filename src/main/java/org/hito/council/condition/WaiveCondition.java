@@ -27,23 +27,23 @@ import org.springframework.core.annotation.Order;
 public class WaiveCondition implements InputCommand<ConditionContext, ReasonRequest, None> {
 
     private final ConditionTable table;
-    private final ConditionToken token;
-    private final ConditionTrail trail;
-    private final Lateness lateness;
+    private final ConditionProcess token;
+    private final ConditionAuditWriter auditLog;
+    private final LapseCleanup lapseCleanup;
     private final CurrentActor currentActor;
     private final Clock clock;
 
     WaiveCondition(
             ConditionTable table,
-            ConditionToken token,
-            ConditionTrail trail,
-            Lateness lateness,
+            ConditionProcess token,
+            ConditionAuditWriter auditLog,
+            LapseCleanup lapseCleanup,
             CurrentActor currentActor,
             Clock clock) {
         this.table = table;
         this.token = token;
-        this.trail = trail;
-        this.lateness = lateness;
+        this.auditLog = auditLog;
+        this.lapseCleanup = lapseCleanup;
         this.currentActor = currentActor;
         this.clock = clock;
     }
@@ -55,7 +55,7 @@ public class WaiveCondition implements InputCommand<ConditionContext, ReasonRequ
 
     @Override
     public Permission precondition(ConditionContext context) {
-        FollowedCondition condition = context.condition();
+        TrackedCondition condition = context.condition();
         return context.standing()
                 .whilePending(condition)
                 .unless(context.standing().bodyDecides(condition), () -> new NotAllowed("problem.body-waives"));
@@ -65,11 +65,11 @@ public class WaiveCondition implements InputCommand<ConditionContext, ReasonRequ
     public None execute(ConditionContext context, ReasonRequest input, InputCheck check) {
         String grounds = check.grounds(input.grounds());
         check.validate();
-        FollowedCondition condition = context.condition();
+        TrackedCondition condition = context.condition();
         Instant now = clock.instant();
         table.settle(condition.id(), ConditionStatus.WAIVED, currentActor.person(), grounds, now);
-        trail.waived(condition, grounds, now);
-        lateness.over(condition);
+        auditLog.waived(condition, grounds, now);
+        lapseCleanup.clear(condition);
         token.settled(condition.id());
         return None.NONE;
     }

@@ -28,10 +28,10 @@ import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.AuditedRows;
-import org.hito.council.item.OwnPapers;
-import org.hito.council.item.ReaderScope;
+import org.hito.council.item.SubmittedDocuments;
+import org.hito.council.item.ItemVisibilitySql;
 import org.hito.council.round.Ballot.Way;
-import org.hito.council.round.CouncilTrail;
+import org.hito.council.round.CouncilAuditWriter;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundAccess;
 import org.hito.council.round.RoundList;
@@ -148,9 +148,9 @@ class CouncilRecords implements RecordDeclaration {
     private final AuditedRows rows;
     private final RoundList roundList;
     private final RoundAccess access;
-    private final ReaderScope readers;
+    private final ItemVisibilitySql readers;
 
-    CouncilRecords(AuditedRows rows, RoundList roundList, RoundAccess access, ReaderScope readers) {
+    CouncilRecords(AuditedRows rows, RoundList roundList, RoundAccess access, ItemVisibilitySql readers) {
         this.rows = rows;
         this.roundList = roundList;
         this.access = access;
@@ -259,7 +259,7 @@ class CouncilRecords implements RecordDeclaration {
                 .visibleIf("council_round", scope -> {
                     scope.bind(readers::bind);
                     return "(SELECT %s FROM council_item i WHERE i.id = it.item)"
-                            .formatted(ReaderScope.over("it.id", ""));
+                            .formatted(ItemVisibilitySql.visibleCondition("it.id", ""));
                 });
     }
 
@@ -271,8 +271,8 @@ class CouncilRecords implements RecordDeclaration {
 
     private List<Comparison> comparisons() {
         return List.of(
-                ballots(CouncilTrail.CAST, SAID, LAST, cast("i.choice IS NULL")),
-                ballots(CouncilTrail.CAST, SAID, COPY, kept("i.choice IS NULL")),
+                ballots(CouncilAuditWriter.CAST, SAID, LAST, cast("i.choice IS NULL")),
+                ballots(CouncilAuditWriter.CAST, SAID, COPY, carriedOver("i.choice IS NULL")),
                 new Comparison(
                         BALLOT,
                         WAYS.keySet(),
@@ -281,8 +281,8 @@ class CouncilRecords implements RecordDeclaration {
                         COPY,
                         cast("b.way IS NOT NULL"),
                         (event, value) -> String.valueOf(WAYS.get(event))),
-                ballots(CouncilTrail.CHOSEN, MARKED, LAST, cast("i.choice IS NOT NULL")),
-                ballots(CouncilTrail.CHOSEN, MARKED, COPY, kept("i.choice IS NOT NULL")),
+                ballots(CouncilAuditWriter.CHOSEN, MARKED, LAST, cast("i.choice IS NOT NULL")),
+                ballots(CouncilAuditWriter.CHOSEN, MARKED, COPY, carriedOver("i.choice IS NOT NULL")),
                 new Comparison(
                         "withdrawn-ballot",
                         Set.of("council.recusal-declared", "council.recusal-of-director", "council.recusal-upheld"),
@@ -293,7 +293,7 @@ class CouncilRecords implements RecordDeclaration {
                 // for a secret vote, the tables store who cast a ballot
                 new Comparison(
                                 BALLOT,
-                                Set.of(CouncilTrail.SECRET),
+                                Set.of(CouncilAuditWriter.SECRET),
                                 SEAT_OF_ROUND,
                                 List.of("person", "castAt"),
                                 LAST,
@@ -325,7 +325,7 @@ class CouncilRecords implements RecordDeclaration {
                                   i.initiative, i.body
                                 """
                                         + OF_ROUND,
-                                CouncilRecords::counted)),
+                                CouncilRecords::retainCounts)),
                 new Comparison(
                                 RESOLUTION,
                                 CLOSED,
@@ -335,7 +335,7 @@ class CouncilRecords implements RecordDeclaration {
                                 ofRound(
                                         "SELECT r.id AS round, r.tally AS \"counted:json\", i.initiative, i.body"
                                                 + OF_ROUND + "WHERE r.status = 'CLOSED'",
-                                        CouncilRecords::besideCounts))
+                                        CouncilRecords::removeCounts))
                         .since(COUNTED),
                 new Comparison(
                                 RESOLUTION,
@@ -451,7 +451,7 @@ class CouncilRecords implements RecordDeclaration {
                                 COPY,
                                 ofRound("SELECT r.id AS round, r.deadline, i.initiative, i.body" + OF_ROUND
                                         + "WHERE r.in_session"),
-                                new InSession())
+                                new InSessionDeadline())
                         .since(DEADLINE),
                 new Comparison(
                                 "question",
@@ -472,7 +472,7 @@ class CouncilRecords implements RecordDeclaration {
                                 "SELECT r.id AS round, i.id AS item, i.papers AS \"papers:json\", " + AS_ASKED
                                         + "i.initiative, i.body"
                                         + OF_ROUND,
-                                CouncilRecords::ownPapers)),
+                                CouncilRecords::normaliseDocuments)),
                 items(
                         List.of("title", PAPERS),
                         rows.unshown(
@@ -483,7 +483,7 @@ class CouncilRecords implements RecordDeclaration {
                         WHERE i.id IN (SELECT id FROM council_item its WHERE NOT EXISTS (SELECT 1 FROM council_round r WHERE r.item = its.id))
                         """
                                         .formatted(AS_ASKED),
-                                CouncilRecords::ownPapers)),
+                                CouncilRecords::normaliseDocuments)),
                 new Comparison(
                         "question",
                         Set.of(SUBMITTED, SECRET_ASKED, "council.open-vote-asked"),
@@ -517,8 +517,8 @@ class CouncilRecords implements RecordDeclaration {
                         .alwaysEntered());
     }
 
-    private static void ownPapers(Map<String, @Nullable Object> item) {
-        item.put(PAPERS, OwnPapers.kept(item.get(PAPERS)));
+    private static void normaliseDocuments(Map<String, @Nullable Object> item) {
+        item.put(PAPERS, SubmittedDocuments.fromStored(item.get(PAPERS)));
     }
 
     /**
@@ -548,7 +548,7 @@ class CouncilRecords implements RecordDeclaration {
     }
 
     /** The ballots that a round carried over from the previous round. */
-    private Rows kept(String which) {
+    private Rows carriedOver(String which) {
         return rows.of(
                 "/rounds/{id}",
                 "shown",
@@ -568,7 +568,7 @@ class CouncilRecords implements RecordDeclaration {
      * Reads the deadline of a vote in a session. Asking for consent shortens it to the objection period; an objection
      * restores a deadline of days.
      */
-    private static final class InSession implements Reading {
+    private static final class InSessionDeadline implements Reading {
 
         @Override
         public @Nullable Object of(String event, @Nullable Object told) {
@@ -588,7 +588,7 @@ class CouncilRecords implements RecordDeclaration {
     }
 
     /** Reduces the tally to the fields other than the counts, which say how the count was interpreted. */
-    private static void besideCounts(Map<String, @Nullable Object> round) {
+    private static void removeCounts(Map<String, @Nullable Object> round) {
         if (round.get(COUNTED) instanceof Map<?, ?> tally) {
             Map<Object, @Nullable Object> rest = new LinkedHashMap<>(tally);
             rest.keySet().removeAll(COUNTS);
@@ -598,7 +598,7 @@ class CouncilRecords implements RecordDeclaration {
     }
 
     /** Reduces the stored tally to its counts. */
-    private static void counted(Map<String, @Nullable Object> round) {
+    private static void retainCounts(Map<String, @Nullable Object> round) {
         if (round.get("tally") instanceof Map<?, ?> tally) {
             Map<String, @Nullable Object> counts = new LinkedHashMap<>();
             COUNTS.forEach(it -> counts.put(it, tally.get(it)));

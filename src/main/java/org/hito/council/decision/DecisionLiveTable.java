@@ -1,7 +1,7 @@
 package org.hito.council.decision;
 
 import org.hito.audit.record.LiveTable;
-import org.hito.council.item.ReaderScope;
+import org.hito.council.item.ItemVisibilitySql;
 import org.hito.initiative.Exclusion;
 
 /** The register of decisions as a live table. It has the counts of closed votes, and no ballots or documents. */
@@ -9,14 +9,14 @@ final class DecisionLiveTable {
 
     private DecisionLiveTable() {}
 
-    static LiveTable of(ReaderScope readers) {
+    static LiveTable of(ItemVisibilitySql readers) {
         return LiveTable.of(
                         "decisions",
                         "(" + DecisionRows.DECISIONS + ") it JOIN council_item i ON i.id = it.item",
                         "/rounds/{it.id}")
                 .visibleIf(scope -> {
                     scope.bind(readers::bind);
-                    return ReaderScope.over("it.id", "");
+                    return ItemVisibilitySql.visibleCondition("it.id", "");
                 })
                 .initiative("i.initiative")
                 .where(Exclusion.reported("i.initiative"))

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
-import org.hito.council.item.ItemsByWords;
-import org.hito.council.item.ItemsByWords.Candidates;
-import org.hito.council.item.ReaderScope;
+import org.hito.council.item.ItemSearchPrefilter;
+import org.hito.council.item.ItemSearchPrefilter.Candidates;
+import org.hito.council.item.ItemVisibilitySql;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Cursor;
 import org.hito.platform.NotFound;
@@ -41,42 +41,42 @@ public class DecisionRegister {
                FROM (SELECT concat_ws(' ', i.search_title, (SELECT its.search_text FROM initiative_view its WHERE its.id = i.initiative),
                  (SELECT string_agg(%1$s, ' ') FROM council_condition c WHERE c.round = r.id)) AS text OFFSET 0) known)
             """
-                    .formatted(SearchWords.plainSql("c.text"), ReaderScope.STANDS_ASIDE);
+                    .formatted(SearchWords.plainSql("c.text"), ItemVisibilitySql.STANDS_ASIDE);
 
     private static final String ROUNDS =
             "SELECT r.id FROM council_round r JOIN council_item i ON i.id = r.item WHERE r.status = 'CLOSED'";
-    private static final String SEEN = " AND " + ReaderScope.over("r.id", "");
+    private static final String SEEN = " AND " + ItemVisibilitySql.visibleCondition("r.id", "");
     private static final String NEWEST_FIRST = " ORDER BY r.closed_at DESC, r.id DESC";
     private static final String REVIEW_DUE = " AND w.due <= :today AND newer.outcome IS NULL";
 
     private final JdbcClient jdbc;
-    private final ReaderScope scope;
-    private final ItemsByWords byWords;
+    private final ItemVisibilitySql scope;
+    private final ItemSearchPrefilter byWords;
     private final CommunityCalendar calendar;
-    private final DecisionTrail trail;
+    private final DecisionAuditWriter auditLog;
     private final Past past;
 
     DecisionRegister(
             JdbcClient jdbc,
-            ReaderScope scope,
-            ItemsByWords byWords,
+            ItemVisibilitySql scope,
+            ItemSearchPrefilter byWords,
             CommunityCalendar calendar,
-            DecisionTrail trail,
+            DecisionAuditWriter auditLog,
             Past past) {
         this.jdbc = jdbc;
         this.scope = scope;
         this.byWords = byWords;
         this.calendar = calendar;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.past = past;
     }
 
     public PageOf<Decision> page(DecisionFilter filter, @Nullable String after, int limit) {
         Cursor cursor = Cursor.parse(after, 2);
         boolean byRound = filter.review() == null;
-        Candidates items = byWords.saying(filter.text() == null ? "" : filter.text());
+        Candidates items = byWords.byFullText(filter.text() == null ? "" : filter.text());
         var query = scope.bind(items.bind(jdbc.sql((byRound ? ROUNDS : DecisionRows.DECISIONS) + SEEN + where(filter)
-                        + (filter.text() == null ? "" : saying(items))
+                        + (filter.text() == null ? "" : searchCondition(items))
                         + (cursor == null ? "" : " AND (r.closed_at, r.id) < (:closedAt, :id)")
                         + NEWEST_FIRST + " LIMIT :rows")))
                 .param("rows", limit + 1)
@@ -97,7 +97,7 @@ public class DecisionRegister {
             query = query.param("closedAt", Timestamp.from(cursor.instant(0))).param("id", cursor.id(1));
         }
         List<Decision> found = byRound
-                ? whole(query.query(UUID.class).list())
+                ? loadDecisions(query.query(UUID.class).list())
                 : query.query(DecisionRows.ROW).list();
         return PageOf.cut(found, limit, it -> Cursor.of(it.decidedAt(), it.id()));
     }
@@ -106,7 +106,7 @@ public class DecisionRegister {
      * Loads the decisions of these rounds. Planning this query takes four times as long as running it, so the ids are hidden
      * in a subquery and PostgreSQL reuses one plan for all users and filters.
      */
-    private List<Decision> whole(List<UUID> seen) {
+    private List<Decision> loadDecisions(List<UUID> seen) {
         return scope.bind(jdbc.sql(
                         DecisionRows.DECISIONS + " AND r.id = ANY (CAST((SELECT :rounds) AS uuid[]))" + NEWEST_FIRST))
                 .param("rounds", seen.toArray(UUID[]::new))
@@ -140,7 +140,7 @@ public class DecisionRegister {
      * The matter is read in a subquery: in a join PostgreSQL would treat the condition as free and evaluate it for all
      * decisions.
      */
-    private static String saying(Candidates items) {
+    private static String searchCondition(Candidates items) {
         return " AND %s AND (SELECT %s FROM council_item i WHERE i.id = r.item) AND %s"
                 .formatted(items.among(), items.mayFit(), WORDS);
     }
@@ -162,18 +162,18 @@ public class DecisionRegister {
                         .param(round)
                         .query((row, n) -> row.getTimestamp(1).toInstant())
                         .optional(),
-                () -> past.ifOpenNow(() -> known(round)));
+                () -> past.ifOpenNow(() -> load(round)));
     }
 
-    private Decision known(UUID round) {
-        return ReadOnce.read(new One(round), () -> ofReader(" AND r.id = :round")
+    private Decision load(UUID round) {
+        return ReadOnce.read(new CacheKey(round), () -> ofReader(" AND r.id = :round")
                         .param("round", round)
                         .query(DecisionRows.ROW)
                         .optional())
                 .orElseThrow(() -> new NotFound("problem.decision-not-found"));
     }
 
-    private record One(UUID round) {}
+    private record CacheKey(UUID round) {}
 
     /** Returns the decisions of these rounds that the current user may see, in any order. */
     public List<Decision> all(Collection<UUID> rounds) {
@@ -197,8 +197,8 @@ public class DecisionRegister {
 
     /** Records in the audit log that the current user exported the decisions matching this filter. */
     @Transactional(propagation = Propagation.REQUIRES_NEW)
-    public void exported(String format, Map<String, String> asked) {
-        trail.exported(format, asked);
+    public void recordExport(String format, Map<String, String> asked) {
+        auditLog.exported(format, asked);
     }
 
     private JdbcClient.StatementSpec ofReader(String rest) {

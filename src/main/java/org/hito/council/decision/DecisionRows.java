@@ -1,7 +1,7 @@
 package org.hito.council.decision;
 
 import org.hito.council.body.BodyNames;
-import org.hito.council.item.ReaderScope;
+import org.hito.council.item.ItemVisibilitySql;
 import org.hito.platform.Rows;
 
 /** The SQL query and row mapper for decisions in the register. The parameter {@code :person} is the current user. */
@@ -49,7 +49,7 @@ final class DecisionRows {
               ORDER BY o.submitted_at DESC, x.number DESC LIMIT 1) newer ON true
             WHERE r.status = 'CLOSED'
             """
-                            .formatted(ReaderScope.STANDS_ASIDE);
+                            .formatted(ItemVisibilitySql.STANDS_ASIDE);
 
     private DecisionRows() {}
 }

@@ -37,14 +37,14 @@ import org.springframework.jdbc.core.simple.JdbcClient;
         may = "review",
         notice = "council.review.planned")
 public class ReviewDecision
-        implements InputCommand<DecisionContext, SentReview, ReviewDecision.Reviewed>, SubjectLoader<DecisionContext> {
+        implements InputCommand<DecisionContext, DecisionReviewRequest, ReviewDecision.Reviewed>, SubjectLoader<DecisionContext> {
 
     private final DecisionRegister register;
     private final Bodies bodies;
     private final Team team;
-    private final DueReviews reviews;
+    private final DecisionReviewReminders reviews;
     private final CommunityCalendar calendar;
-    private final DecisionTrail trail;
+    private final DecisionAuditWriter auditLog;
     private final CurrentActor currentActor;
     private final JdbcClient jdbc;
     private final Clock clock;
@@ -53,9 +53,9 @@ public class ReviewDecision
             DecisionRegister register,
             Bodies bodies,
             Team team,
-            DueReviews reviews,
+            DecisionReviewReminders reviews,
             CommunityCalendar calendar,
-            DecisionTrail trail,
+            DecisionAuditWriter auditLog,
             CurrentActor currentActor,
             JdbcClient jdbc,
             Clock clock) {
@@ -64,7 +64,7 @@ public class ReviewDecision
         this.team = team;
         this.reviews = reviews;
         this.calendar = calendar;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.currentActor = currentActor;
         this.jdbc = jdbc;
         this.clock = clock;
@@ -121,7 +121,7 @@ public class ReviewDecision
         return Permission.granted()
                 .unless(decision.papersClosed(), () -> new NotAllowed("problem.recused"))
                 .unless(
-                        !context.reviewer().answersFor(decision),
+                        !context.reviewer().mayReview(decision),
                         () -> new NotAllowed("problem.neither-chair-nor-secretary"));
     }
 
@@ -132,7 +132,7 @@ public class ReviewDecision
     }
 
     @Override
-    public Reviewed execute(DecisionContext context, SentReview input, InputCheck check) {
+    public Reviewed execute(DecisionContext context, DecisionReviewRequest input, InputCheck check) {
         LocalDate due = check.optionalDay("date", input.date());
         String grounds = check.grounds(input.grounds());
         check.validate();
@@ -153,11 +153,11 @@ public class ReviewDecision
                 .param(currentActor.person())
                 .param(Timestamp.from(clock.instant()))
                 .update();
-        trail.reviewed(decision, due, grounds);
+        auditLog.reviewed(decision, due, grounds);
         if (due == null) {
-            reviews.over(round);
+            reviews.withdrawReminder(round);
         } else if (!due.isAfter(calendar.today())) {
-            reviews.tell();
+            reviews.sendReminders();
         }
         return new Reviewed(round, due != null);
     }

@@ -11,7 +11,7 @@ import java.util.UUID;
  */
 public record Reviewer(Set<UUID> chaired, Set<UUID> kept) {
 
-    boolean answersFor(Decision decision) {
+    boolean mayReview(Decision decision) {
         Decision.About about = decision.initiative();
         return chaired.contains(decision.body()) || (about != null && kept.contains(about.id()));
     }

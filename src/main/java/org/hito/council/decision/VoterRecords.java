@@ -12,7 +12,7 @@ import org.hito.audit.ErasureTerms;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.AuditedRows;
-import org.hito.council.round.CouncilTrail;
+import org.hito.council.round.CouncilAuditWriter;
 import org.hito.platform.PastMoment;
 import org.springframework.stereotype.Component;
 
@@ -24,7 +24,7 @@ import org.springframework.stereotype.Component;
 class VoterRecords implements RecordDeclaration {
 
     private static final Set<String> CAST = Stream.of(
-                    CouncilTrail.CAST, CouncilTrail.CHOSEN, Set.of(CouncilTrail.SECRET))
+                    CouncilAuditWriter.CAST, CouncilAuditWriter.CHOSEN, Set.of(CouncilAuditWriter.SECRET))
             .flatMap(Set::stream)
             .collect(Collectors.toUnmodifiableSet());
 

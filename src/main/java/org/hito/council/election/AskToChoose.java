@@ -45,9 +45,9 @@ import org.springframework.http.HttpStatus;
         status = HttpStatus.CREATED,
         notice = "council.choice.waits")
 public class AskToChoose
-        implements FormCommand<Body, AskToChoose.Asked>,
+        implements FormCommand<Body, AskToChoose.SubmittedChoice>,
                 SubjectLoader<Body>,
-                ApiView<AskToChoose.Asked, AskToChoose.AskedView> {
+                ApiView<AskToChoose.SubmittedChoice, AskToChoose.AskedView> {
 
     private final Bodies bodies;
     private final SessionAccess access;
@@ -78,7 +78,7 @@ public class AskToChoose
     }
 
     /** @param round null if the choice waits for a session */
-    public record Asked(UUID item, @Nullable Round round) {}
+    public record SubmittedChoice(UUID item, @Nullable Round round) {}
 
     /**
      * @param item the matter's id, for use in {@code items} of a session
@@ -116,7 +116,7 @@ public class AskToChoose
     }
 
     @Override
-    public Asked execute(Body body, FormInput input) {
+    public SubmittedChoice execute(Body body, FormInput input) {
         AskToChooseForm form = input.validate(AskToChooseForm.class, forms::errors);
         boolean inWriting = form.way() == AskToChooseForm.Way.WRITING;
         boolean secret = form.ballot() == AskToChooseForm.BallotKind.SECRET;
@@ -143,13 +143,13 @@ public class AskToChoose
                 secret,
                 !inWriting);
         UUID item = inWriting ? putToVote.execute(question) : openItem.execute(question);
-        return new Asked(item, rounds.last(item).orElse(null));
+        return new SubmittedChoice(item, rounds.last(item).orElse(null));
     }
 
     /** Opens the vote if it has begun and the user may see it. */
     @Override
-    public Redirect redirect(Body body, Asked asked, Redirect standard) {
-        Round round = asked.round();
+    public Redirect redirect(Body body, SubmittedChoice submittedChoice, Redirect standard) {
+        Round round = submittedChoice.round();
         if (round == null) {
             return standard;
         }
@@ -158,9 +158,9 @@ public class AskToChoose
     }
 
     @Override
-    public AskedView view(Asked asked) {
-        Round round = asked.round();
-        return new AskedView(asked.item(), round == null ? null : round.id());
+    public AskedView view(SubmittedChoice submittedChoice) {
+        Round round = submittedChoice.round();
+        return new AskedView(submittedChoice.item(), round == null ? null : round.id());
     }
 
     /**
@@ -171,7 +171,7 @@ public class AskToChoose
         UUID me = currentActor.person();
         List<UUID> free = access.secretaries(body).stream()
                 .map(PersonView::id)
-                .filter(it -> bodies.seats(body).stream().noneMatch(seat -> seat.heldBy(it) || seat.standsIn(it)))
+                .filter(it -> bodies.seats(body).stream().noneMatch(seat -> seat.heldBy(it) || seat.hasSubstitute(it)))
                 .toList();
         return free.contains(me)
                 ? me

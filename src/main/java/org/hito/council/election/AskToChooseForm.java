@@ -2,8 +2,8 @@ package org.hito.council.election;
 
 import java.time.LocalDate;
 import java.util.List;
-import org.hito.council.rule.ChosenBy;
-import org.hito.council.rule.Tie;
+import org.hito.council.rule.WinningRule;
+import org.hito.council.rule.TieBreak;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,8 +22,8 @@ public record AskToChooseForm(
         @Nullable LocalDate from,
         @Nullable List<Option> options,
         @Nullable Integer places,
-        ChosenBy by,
-        Tie tie,
+        WinningRule by,
+        TieBreak tie,
         Way way,
         @Nullable BallotKind ballot) {
 

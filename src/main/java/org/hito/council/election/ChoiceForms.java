@@ -16,7 +16,7 @@ import org.hito.council.election.AskToChooseForm.BallotKind;
 import org.hito.council.election.AskToChooseForm.Way;
 import org.hito.council.round.ChairCandidates;
 import org.hito.council.rule.Choice;
-import org.hito.council.rule.Tie;
+import org.hito.council.rule.TieBreak;
 import org.hito.form.FieldError;
 import org.hito.form.FormOption;
 import org.hito.platform.CommunityCalendar;
@@ -112,7 +112,7 @@ class ChoiceForms {
                 .map(About::valueOf)
                 .ifPresent(it -> errors.addAll(it == About.CHAIR ? chairErrors(answers) : optionErrors(answers)));
         if (answers.text("ballot").filter(BallotKind.SECRET.name()::equals).isPresent()
-                && answers.text("tie").filter(Tie.CHAIR.name()::equals).isPresent()) {
+                && answers.text("tie").filter(TieBreak.CHAIR.name()::equals).isPresent()) {
             errors.add(FieldError.byRule("tie", "secret"));
         }
         return errors;

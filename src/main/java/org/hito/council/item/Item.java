@@ -29,7 +29,7 @@ public record Item(
         int submission,
         String title,
         String text,
-        List<Paper> papers,
+        List<ItemDocument> papers,
         List<String> parties,
         UUID submitter,
         Instant submittedAt,

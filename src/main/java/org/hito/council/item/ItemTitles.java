@@ -20,16 +20,16 @@ public class ItemTitles {
     private static final String COLON = ": ";
     private static final List<Locale> KEPT = List.of(Locale.forLanguageTag("es"), Locale.ENGLISH);
 
-    private final List<ComposedTitles> composed;
+    private final List<TitleTemplates> composed;
 
     /** A cache; the templates do not change at runtime. */
-    private final Map<Locale, Words> words = new ConcurrentHashMap<>();
+    private final Map<Locale, Templates> words = new ConcurrentHashMap<>();
 
     /** All modules' title and line templates in one language. */
-    private record Words(
-            List<Frame> frames, List<String> beginnings, List<String> earlierBeginnings, List<Frame> lines) {}
+    private record Templates(
+            List<TextTemplate> frames, List<String> beginnings, List<String> earlierBeginnings, List<TextTemplate> lines) {}
 
-    ItemTitles(List<ComposedTitles> composed) {
+    ItemTitles(List<TitleTemplates> composed) {
         this.composed = composed;
     }
 
@@ -54,7 +54,7 @@ public class ItemTitles {
         Locale language = LocaleContextHolder.getLocale();
         for (Locale kept : KEPT) {
             String said =
-                    Frame.said(line, words(kept).lines(), () -> words(language).lines());
+                    TextTemplate.translate(line, templates(kept).lines(), () -> templates(language).lines());
             if (said != null) {
                 return said;
             }
@@ -65,20 +65,20 @@ public class ItemTitles {
     /** Translates a title into the given language; minutes are written in both languages regardless of the user. */
     public String say(String title, Locale language) {
         for (Locale kept : KEPT) {
-            String said = Frame.said(
-                    title, words(kept).frames(), () -> words(language).frames());
+            String said = TextTemplate.translate(
+                    title, templates(kept).frames(), () -> templates(language).frames());
             if (said != null) {
                 return said;
             }
             for (List<String> beginnings :
-                    List.of(words(kept).beginnings(), words(kept).earlierBeginnings())) {
+                    List.of(templates(kept).beginnings(), templates(kept).earlierBeginnings())) {
                 for (int i = 0; i < beginnings.size(); i++) {
                     if (title.startsWith(beginnings.get(i))) {
-                        return words(language).beginnings().get(i)
+                        return templates(language).beginnings().get(i)
                                 + title.substring(beginnings.get(i).length());
                     }
-                    if (title.equals(alone(beginnings.get(i)))) {
-                        return alone(words(language).beginnings().get(i));
+                    if (title.equals(withoutColon(beginnings.get(i)))) {
+                        return withoutColon(templates(language).beginnings().get(i));
                     }
                 }
             }
@@ -87,24 +87,24 @@ public class ItemTitles {
     }
 
     /** Strips the colon from a prefix, which is used alone where the page already names the subject. */
-    private static String alone(String beginning) {
+    private static String withoutColon(String beginning) {
         return beginning.endsWith(COLON) ? beginning.substring(0, beginning.length() - COLON.length()) : beginning;
     }
 
     /**
      * For searching: returns the stored variants, in any language, of the generated texts in which the user would see this
-     * word. Placeholders are as in {@link ComposedTitles#frames}.
+     * word. Placeholders are as in {@link TitleTemplates#nameTemplates}.
      *
      * @param word in lower case and without accents
      */
-    public List<String> keptFor(String word, Locale language) {
-        Words read = words(language);
+    public List<String> storedVariants(String word, Locale language) {
+        Templates read = templates(language);
         return KEPT.stream()
-                .map(this::words)
+                .map(this::templates)
                 .flatMap(kept -> Stream.concat(
                         Stream.of(kept.beginnings(), kept.earlierBeginnings())
                                 .flatMap(it -> having(word, read.beginnings(), it))
-                                .map(ItemTitles::alone),
+                                .map(ItemTitles::withoutColon),
                         having(word, texts(read.frames()), texts(kept.frames()))))
                 .distinct()
                 .toList();
@@ -116,27 +116,27 @@ public class ItemTitles {
                 .mapToObj(kept::get);
     }
 
-    private static List<String> texts(List<Frame> frames) {
-        return frames.stream().map(Frame::text).toList();
+    private static List<String> texts(List<TextTemplate> frames) {
+        return frames.stream().map(TextTemplate::text).toList();
     }
 
-    private Words words(Locale language) {
+    private Templates templates(Locale language) {
         return words.computeIfAbsent(
                 language,
-                it -> new Words(
+                it -> new Templates(
                         composed.stream()
-                                .flatMap(titles -> titles.frames(it).stream())
-                                .map(Frame::aroundReferences)
+                                .flatMap(titles -> titles.nameTemplates(it).stream())
+                                .map(TextTemplate::aroundReferences)
                                 .toList(),
                         composed.stream()
-                                .flatMap(titles -> titles.beginnings(it).stream())
+                                .flatMap(titles -> titles.prefixes(it).stream())
                                 .toList(),
                         composed.stream()
-                                .flatMap(titles -> titles.earlierBeginnings(it).stream())
+                                .flatMap(titles -> titles.earlierPrefixes(it).stream())
                                 .toList(),
                         composed.stream()
                                 .flatMap(titles -> titles.lines(it).stream())
-                                .map(Frame::aroundWords)
+                                .map(TextTemplate::aroundWords)
                                 .toList()));
     }
 }

@@ -23,7 +23,7 @@ public record Question(
         int submission,
         String title,
         String text,
-        List<Paper> papers,
+        List<ItemDocument> papers,
         List<String> parties,
         UUID submitter,
         @Nullable UUID supersedes,
@@ -41,7 +41,7 @@ public record Question(
             int submission,
             String title,
             String text,
-            List<Paper> papers,
+            List<ItemDocument> papers,
             List<String> parties,
             UUID submitter,
             @Nullable UUID supersedes) {
@@ -72,7 +72,7 @@ public record Question(
             int submission,
             String title,
             String text,
-            List<Paper> papers,
+            List<ItemDocument> papers,
             List<String> parties,
             UUID submitter) {
         this(body, kind, initiative, phase, null, submission, title, text, papers, parties, submitter, null);

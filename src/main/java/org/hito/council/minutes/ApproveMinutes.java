@@ -9,8 +9,8 @@ import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Position;
-import org.hito.council.round.AtSession;
-import org.hito.council.round.Room;
+import org.hito.council.round.SessionLookup;
+import org.hito.council.round.SessionPresence;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
@@ -40,27 +40,27 @@ public class ApproveMinutes implements ButtonCommand<MinutesContext, None> {
     private final MinutesTable table;
     private final MinutesOnAgenda session;
     private final Bodies bodies;
-    private final MinutesTrail trail;
+    private final MinutesAuditWriter auditLog;
     private final ApplicationEventPublisher events;
     private final CurrentActor currentActor;
     private final Clock clock;
-    private final DraftDesk desk;
-    private final AtSession rooms;
+    private final MinutesDraftService desk;
+    private final SessionLookup rooms;
 
     ApproveMinutes(
             MinutesTable table,
             MinutesOnAgenda session,
             Bodies bodies,
-            MinutesTrail trail,
+            MinutesAuditWriter auditLog,
             ApplicationEventPublisher events,
             CurrentActor currentActor,
             Clock clock,
-            DraftDesk desk,
-            AtSession rooms) {
+            MinutesDraftService desk,
+            SessionLookup rooms) {
         this.table = table;
         this.session = session;
         this.bodies = bodies;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.events = events;
         this.currentActor = currentActor;
         this.clock = clock;
@@ -75,7 +75,7 @@ public class ApproveMinutes implements ButtonCommand<MinutesContext, None> {
                 .unless(!context.standing().is(SignsAs.CHAIR), () -> new NotAllowed("problem.minutes-only.CHAIR"))
                 .and(context.statusIs(MinutesStatus.DRAFT));
         // The start page checks every draft, so the remaining queries run only for the chair.
-        return ready.isGranted() ? ready.and(session.alone(minutes)).and(desk.heard(minutes, false)) : ready;
+        return ready.isGranted() ? ready.and(session.alone(minutes)).and(desk.commentsSettled(minutes, false)) : ready;
     }
 
     @Override
@@ -93,7 +93,7 @@ public class ApproveMinutes implements ButtonCommand<MinutesContext, None> {
     public void byBody(UUID id, UUID round) {
         Minutes minutes = table.lock(id);
         UUID chair = rooms.room(round)
-                .map(Room::chair)
+                .map(SessionPresence::chair)
                 .or(() -> bodies.seats(minutes.body()).stream()
                         .filter(it -> it.position() == Position.CHAIR)
                         .flatMap(it -> Stream.ofNullable(it.holder()))
@@ -104,7 +104,7 @@ public class ApproveMinutes implements ButtonCommand<MinutesContext, None> {
 
     private void approve(Minutes minutes, Minutes.Approval approval) {
         table.approve(minutes.id(), approval);
-        trail.approved(minutes, approval);
+        auditLog.approved(minutes, approval);
         events.publishEvent(new MinutesApproved(minutes.id(), minutes.body()));
     }
 }

@@ -16,17 +16,17 @@ import org.hito.council.session.Office;
 import org.hito.council.session.OfficerTerm;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionSeat;
-import org.hito.council.session.Stay;
+import org.hito.council.session.AttendancePeriod;
 import org.jspecify.annotations.Nullable;
 
 /** Writes who presided, who attended and for whom, who was absent and who was invited. */
 final class AttendanceText {
 
-    private final SessionSources sources;
+    private final MinutesSources sources;
     private final Session session;
-    private final Wording words;
+    private final MinutesFormatter words;
 
-    AttendanceText(SessionSources sources, Wording words) {
+    AttendanceText(MinutesSources sources, MinutesFormatter words) {
         this.sources = sources;
         this.session = sources.session();
         this.words = words;
@@ -37,7 +37,7 @@ final class AttendanceText {
                 session.seats().stream().flatMap(this::attendees).toList();
         Part present = new Part(
                 2,
-                words.say("attendance"),
+                words.message("attendance"),
                 Stream.concat(fact("chair", officers(Office.CHAIR)), fact("secretary", officers(Office.SECRETARY)))
                         .toList(),
                 List.of(),
@@ -51,7 +51,7 @@ final class AttendanceText {
                 .toList();
         return others.isEmpty()
                 ? List.of(present)
-                : List.of(present, new Part(3, words.say("attendance.others"), others, List.of(), null));
+                : List.of(present, new Part(3, words.message("attendance.others"), others, List.of(), null));
     }
 
     private Stream<Fact> fact(String label, Stream<String> values) {
@@ -64,7 +64,7 @@ final class AttendanceText {
         if (!terms.isEmpty()) {
             return terms.stream()
                     .map(it -> during(
-                            it.acting() ? words.say("acting", words.name(it.person())) : words.name(it.person()),
+                            it.acting() ? words.message("acting", words.name(it.person())) : words.name(it.person()),
                             it.from(),
                             it.until()));
         }
@@ -73,7 +73,7 @@ final class AttendanceText {
                 ? Stream.of(words.name(session.secretary()))
                 : session.seats().stream()
                         .filter(it -> it.position() == Position.CHAIR)
-                        .flatMap(it -> it.sat().stream())
+                        .flatMap(it -> it.attendancePeriods().stream())
                         .map(it -> words.name(it.person()))
                         .distinct();
     }
@@ -81,7 +81,7 @@ final class AttendanceText {
     /** One row for each person, however often they left and returned. */
     private Stream<List<String>> attendees(SessionSeat seat) {
         Map<UUID, String> stays = new LinkedHashMap<>();
-        seat.sat()
+        seat.attendancePeriods()
                 .forEach(it -> stays.merge(
                         it.person(),
                         during(mode(seat, it), it.from(), it.until()),
@@ -89,23 +89,23 @@ final class AttendanceText {
         return stays.entrySet().stream().map(it -> List.of(words.name(it.getKey()), seat.institution(), it.getValue()));
     }
 
-    private String mode(SessionSeat seat, Stay stay) {
-        return stay.mode() == AttendanceMode.SUBSTITUTE
-                ? words.say(
-                        stay.remote() ? "attended.for.remote" : "attended.for",
-                        words.name(stay.represents() == null ? seat.holder() : stay.represents()))
-                : words.say("attended." + stay.mode());
+    private String mode(SessionSeat seat, AttendancePeriod attendancePeriod) {
+        return attendancePeriod.mode() == AttendanceMode.SUBSTITUTE
+                ? words.message(
+                        attendancePeriod.remote() ? "attended.for.remote" : "attended.for",
+                        words.name(attendancePeriod.represents() == null ? seat.holder() : attendancePeriod.represents()))
+                : words.message("attended." + attendancePeriod.mode());
     }
 
     /** Adds the times, unless they cover the whole session. */
     private String during(String text, Instant from, @Nullable Instant until) {
         boolean late = from.isAfter(Objects.requireNonNull(session.started()));
         if (until == null) {
-            return late ? words.say("during.from", text, words.hour(from)) : text;
+            return late ? words.message("during.from", text, words.hour(from)) : text;
         }
         return late
-                ? words.say("during.between", text, words.hour(from), words.hour(until))
-                : words.say("during.until", text, words.hour(until));
+                ? words.message("during.between", text, words.hour(from), words.hour(until))
+                : words.message("during.until", text, words.hour(until));
     }
 
     /** A holder who was represented is listed only for an apology. */
@@ -113,20 +113,20 @@ final class AttendanceText {
         return session.seats().stream()
                 .filter(seat -> seat.holder() != null && sources.excused().contains(seat.holder()) == excused)
                 .filter(seat -> excused
-                        ? seat.sat().stream().noneMatch(it -> it.person().equals(seat.holder()))
-                        : seat.sat().isEmpty())
-                .map(seat -> words.say("seat", words.name(seat.holder()), seat.institution()));
+                        ? seat.attendancePeriods().stream().noneMatch(it -> it.person().equals(seat.holder()))
+                        : seat.attendancePeriods().isEmpty())
+                .map(seat -> words.message("seat", words.name(seat.holder()), seat.institution()));
     }
 
     private Stream<String> vacancies() {
         return session.seats().stream()
-                .filter(it -> it.holder() == null && it.sat().isEmpty())
+                .filter(it -> it.holder() == null && it.attendancePeriods().isEmpty())
                 .map(SessionSeat::institution);
     }
 
     private Stream<String> guests() {
         return session.agenda().stream().flatMap(point -> sources.guests().stream()
                 .filter(it -> it.item().equals(point.item()))
-                .map(it -> words.say("guest", Wording.line(it.name()), point.number())));
+                .map(it -> words.message("guest", MinutesFormatter.line(it.name()), point.number())));
     }
 }

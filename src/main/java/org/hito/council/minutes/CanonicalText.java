@@ -11,7 +11,7 @@ import tools.jackson.databind.json.JsonMapper;
 public class CanonicalText {
 
     /** The text of minutes in Spanish and English. */
-    public record Both(MinutesText es, MinutesText en) {}
+    public record Bilingual(MinutesText es, MinutesText en) {}
 
     private final JsonMapper json;
 
@@ -27,8 +27,8 @@ public class CanonicalText {
         }
     }
 
-    public Both read(String kept) {
-        return json.readValue(kept, Both.class);
+    public Bilingual read(String kept) {
+        return json.readValue(kept, Bilingual.class);
     }
 
     String digest(MinutesText text) {

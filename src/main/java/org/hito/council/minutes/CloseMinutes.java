@@ -13,13 +13,13 @@ import org.springframework.transaction.annotation.Transactional;
 class CloseMinutes {
 
     private final MinutesTable table;
-    private final MinutesTrail trail;
-    private final MinutesPaper paper;
+    private final MinutesAuditWriter auditLog;
+    private final MinutesPdf paper;
     private final ApplicationEventPublisher events;
 
-    CloseMinutes(MinutesTable table, MinutesTrail trail, MinutesPaper paper, ApplicationEventPublisher events) {
+    CloseMinutes(MinutesTable table, MinutesAuditWriter auditLog, MinutesPdf paper, ApplicationEventPublisher events) {
         this.table = table;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.paper = paper;
         this.events = events;
     }
@@ -31,7 +31,7 @@ class CloseMinutes {
         byte[] spanish = paper.print(minutes, checkpoint, "es");
         byte[] english = paper.print(minutes, checkpoint, "en");
         table.close(id, checkpoint, Map.of("es", spanish, "en", english));
-        trail.closed(minutes, checkpoint, Sha256.hex(spanish), Sha256.hex(english));
+        auditLog.closed(minutes, checkpoint, Sha256.hex(spanish), Sha256.hex(english));
         events.publishEvent(new MinutesSigned(id, minutes.body()));
     }
 }

@@ -19,21 +19,21 @@ import org.springframework.core.annotation.Order;
         optionalBody = true,
         may = "comment",
         customPage = true)
-public class CommentOnDraft implements InputCommand<MinutesContext, SentComment, DraftId> {
+public class CommentOnDraft implements InputCommand<MinutesContext, DraftCommentRequest, DraftId> {
 
     private static final int MAX_TEXT = 4_000;
 
-    private final DraftDesk desk;
+    private final MinutesDraftService desk;
     private final CommentTable table;
     private final DraftReaders readers;
-    private final DraftTrail trail;
+    private final DraftAuditWriter auditLog;
     private final Clock clock;
 
-    CommentOnDraft(DraftDesk desk, CommentTable table, DraftReaders readers, DraftTrail trail, Clock clock) {
+    CommentOnDraft(MinutesDraftService desk, CommentTable table, DraftReaders readers, DraftAuditWriter auditLog, Clock clock) {
         this.desk = desk;
         this.table = table;
         this.readers = readers;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.clock = clock;
     }
 
@@ -47,7 +47,7 @@ public class CommentOnDraft implements InputCommand<MinutesContext, SentComment,
     public Permission precondition(MinutesContext context) {
         Minutes minutes = context.minutes();
         Permission open = context.statusIs(MinutesStatus.DRAFT)
-                .unless(!desk.open(minutes), () -> new StateMoved("problem.minutes-not-in-comments"));
+                .unless(!desk.acceptsComments(minutes), () -> new StateMoved("problem.minutes-not-in-comments"));
         return open.unless(
                 open.isGranted()
                         && !readers.of(minutes).contains(context.standing().person()),
@@ -55,12 +55,12 @@ public class CommentOnDraft implements InputCommand<MinutesContext, SentComment,
     }
 
     @Override
-    public DraftId execute(MinutesContext context, SentComment input, InputCheck check) {
+    public DraftId execute(MinutesContext context, DraftCommentRequest input, InputCheck check) {
         String text = check.text("text", input.text(), MAX_TEXT);
         check.validate();
         DraftPoint point = desk.point(context);
         table.add(new DraftComment(point.id(), context.standing().person(), text, clock.instant()));
-        trail.commented(context.minutes(), point.number(), text);
+        auditLog.commented(context.minutes(), point.number(), text);
         return new DraftId(point.minutes());
     }
 }

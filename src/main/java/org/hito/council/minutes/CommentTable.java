@@ -21,18 +21,18 @@ class CommentTable {
         this.jdbc = jdbc;
     }
 
-    void share(Sharing sharing) {
+    void share(CommentPeriod commentPeriod) {
         jdbc.sql(
                         """
                         INSERT INTO council_draft_sharing (minutes, until, shared_by, shared_at) VALUES (?, ?, ?, ?)
                         ON CONFLICT (minutes) DO UPDATE
                           SET until = excluded.until, shared_by = excluded.shared_by, shared_at = excluded.shared_at
                         """)
-                .params(sharing.minutes(), Date.valueOf(sharing.until()), sharing.by(), Timestamp.from(sharing.at()))
+                .params(commentPeriod.minutes(), Date.valueOf(commentPeriod.until()), commentPeriod.by(), Timestamp.from(commentPeriod.at()))
                 .update();
     }
 
-    Optional<Sharing> sharing(UUID minutes) {
+    Optional<CommentPeriod> sharing(UUID minutes) {
         return jdbc.sql("SELECT * FROM council_draft_sharing WHERE minutes = ?")
                 .param(minutes)
                 .query((row, n) -> sharing(row))
@@ -40,7 +40,7 @@ class CommentTable {
     }
 
     /** Returns the comment periods that ended before this day, for minutes that are still drafts. */
-    List<Sharing> sharedUntilBefore(LocalDate day) {
+    List<CommentPeriod> sharedUntilBefore(LocalDate day) {
         return jdbc.sql(
                         """
                         SELECT s.* FROM council_draft_sharing s JOIN council_minutes m ON m.id = s.minutes
@@ -51,8 +51,8 @@ class CommentTable {
                 .list();
     }
 
-    private static Sharing sharing(ResultSet row) throws SQLException {
-        return new Sharing(
+    private static CommentPeriod sharing(ResultSet row) throws SQLException {
+        return new CommentPeriod(
                 row.getObject("minutes", UUID.class),
                 row.getDate("until").toLocalDate(),
                 row.getObject("shared_by", UUID.class),
@@ -66,7 +66,7 @@ class CommentTable {
     }
 
     /** Whether the draft has unanswered comments, as defined by {@link DraftComment#answered}. */
-    boolean waiting(UUID minutes) {
+    boolean hasUnanswered(UUID minutes) {
         return jdbc.sql(
                         """
                         SELECT EXISTS (SELECT 1 FROM council_draft_comment c JOIN council_draft_point p ON p.id = c.point

@@ -37,29 +37,29 @@ class ComposeDraft {
     }
 
     /** @param points in their order in the minutes */
-    CanonicalText.Both compose(CanonicalText.Both record, List<DraftPoint> points, List<AgreedTask> tasks) {
+    CanonicalText.Bilingual compose(CanonicalText.Bilingual record, List<DraftPoint> points, List<ActionItem> tasks) {
         Map<UUID, String> names = names(tasks);
         Set<DraftPoint> renamed = points.stream()
                 .filter(it -> !it.beside() && it.isRenamed(title(record, it.number())))
                 .collect(Collectors.toSet());
-        return new CanonicalText.Both(
-                compose(record.es(), points, renamed, tasks, new Wording(texts, OF_RECORD, calendar, names)),
-                compose(record.en(), points, renamed, tasks, new Wording(texts, Locale.ENGLISH, calendar, names)));
+        return new CanonicalText.Bilingual(
+                compose(record.es(), points, renamed, tasks, new MinutesFormatter(texts, OF_RECORD, calendar, names)),
+                compose(record.en(), points, renamed, tasks, new MinutesFormatter(texts, Locale.ENGLISH, calendar, names)));
     }
 
     /** Returns the generated title of an agenda item. */
-    String title(CanonicalText.Both record, int number) {
-        DraftWords words = new DraftWords(texts, OF_RECORD);
+    String title(CanonicalText.Bilingual record, int number) {
+        DraftLabels words = new DraftLabels(texts, OF_RECORD);
         return number == DraftPoint.BESIDE
-                ? words.say("beside")
+                ? words.message("beside")
                 : of(record.es(), number)
                         .get(0)
                         .heading()
                         .substring(words.heading(number, "").length());
     }
 
-    String beside(String title, Locale language) {
-        return new DraftWords(texts, language).beside(title);
+    String otherBusinessTitle(String title, Locale language) {
+        return new DraftLabels(texts, language).otherBusinessTitle(title);
     }
 
     /** Returns the generated parts about an agenda item. */
@@ -69,7 +69,7 @@ class ComposeDraft {
                 .toList();
     }
 
-    private Map<UUID, String> names(List<AgreedTask> tasks) {
+    private Map<UUID, String> names(List<ActionItem> tasks) {
         return people
                 .all(tasks.stream()
                         .map(it -> it.what().person())
@@ -84,9 +84,9 @@ class ComposeDraft {
             MinutesText record,
             List<DraftPoint> points,
             Set<DraftPoint> renamed,
-            List<AgreedTask> tasks,
-            Wording wording) {
-        DraftWords words = new DraftWords(texts, wording.locale());
+            List<ActionItem> tasks,
+            MinutesFormatter minutesFormatter) {
+        DraftLabels words = new DraftLabels(texts, minutesFormatter.locale());
         List<Part> parts = record.parts();
         int from = IntStream.range(0, parts.size())
                 .filter(i -> parts.get(i).point() != null || parts.get(i).section() == MinutesText.Section.FOLLOW_UP)
@@ -94,16 +94,16 @@ class ComposeDraft {
                 .orElse(parts.size() - 1);
         List<Part> written = new ArrayList<>(parts.subList(0, from));
         points.forEach(
-                point -> written.addAll(worded(of(record, point.number()), point, renamed.contains(point), words)));
+                point -> written.addAll(withEdits(of(record, point.number()), point, renamed.contains(point), words)));
 
-        FollowUpSection.withTasks(record, tasks, wording).ifPresent(written::add);
+        FollowUpSection.withTasks(record, tasks, minutesFormatter).ifPresent(written::add);
         parts.subList(from, parts.size()).stream()
                 .filter(it -> it.point() == null && it.section() != MinutesText.Section.FOLLOW_UP)
                 .forEach(written::add);
         return new MinutesText(record.title(), record.body(), written, record.annex());
     }
 
-    private static List<Part> worded(List<Part> record, DraftPoint point, boolean renamed, DraftWords words) {
+    private static List<Part> withEdits(List<Part> record, DraftPoint point, boolean renamed, DraftLabels words) {
         DraftPoint.Wording wording = point.wording();
         if (wording == null) {
             return record;
@@ -111,7 +111,7 @@ class ComposeDraft {
         List<Part> recommendations = new ArrayList<>();
         if (!wording.recommendations().isEmpty()) {
             List<String> lines = wording.recommendations().lines().toList();
-            recommendations.add(new Part(3, words.say("recommendations"), List.of(), lines, null, point.number()));
+            recommendations.add(new Part(3, words.message("recommendations"), List.of(), lines, null, point.number()));
         }
 
         List<String> discussed = wording.discussed()
@@ -125,7 +125,7 @@ class ComposeDraft {
                     : Stream.concat(
                                     Stream.of(new Part(
                                             2,
-                                            words.beside(wording.title()),
+                                            words.otherBusinessTitle(wording.title()),
                                             List.of(),
                                             discussed,
                                             null,
@@ -139,7 +139,7 @@ class ComposeDraft {
         }
         if (!discussed.isEmpty()) {
             // After the question and before its outcome.
-            parts.add(1, new Part(3, words.say("discussed"), List.of(), discussed, null, point.number()));
+            parts.add(1, new Part(3, words.message("discussed"), List.of(), discussed, null, point.number()));
         }
         parts.addAll(recommendations);
         return parts;

@@ -15,7 +15,7 @@ import org.hito.command.Target;
 import org.hito.council.session.AttendanceChoice;
 import org.hito.council.session.AttendanceCorrections;
 import org.hito.council.session.Attendees;
-import org.hito.council.session.SessionRecords;
+import org.hito.council.session.SessionReader;
 import org.hito.platform.Ids;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
@@ -30,21 +30,21 @@ import org.hito.platform.StateMoved;
         back = "/minutes/{id}/draft",
         customPage = true)
 public class CorrectAttendance
-        implements InputCommand<MinutesContext, SentAttendanceCorrection, DraftId>, InlineEdit<MinutesContext> {
+        implements InputCommand<MinutesContext, AttendanceCorrectionRequest, DraftId>, InlineEdit<MinutesContext> {
 
     private static final int ID_LENGTH = 36;
 
     private final AttendanceCorrections corrections;
     private final DraftMinutes drafts;
-    private final DraftDesk desk;
-    private final SessionRecords sessions;
+    private final MinutesDraftService desk;
+    private final SessionReader sessions;
     private final Attendees attendees;
 
     CorrectAttendance(
             AttendanceCorrections corrections,
             DraftMinutes drafts,
-            DraftDesk desk,
-            SessionRecords sessions,
+            MinutesDraftService desk,
+            SessionReader sessions,
             Attendees attendees) {
         this.corrections = corrections;
         this.drafts = drafts;
@@ -76,7 +76,7 @@ public class CorrectAttendance
     }
 
     @Override
-    public DraftId execute(MinutesContext context, SentAttendanceCorrection input, InputCheck check) {
+    public DraftId execute(MinutesContext context, AttendanceCorrectionRequest input, InputCheck check) {
         String seat = check.text("seat", input.seat(), ID_LENGTH);
         AttendanceChoice mode = check.choice("mode", input.mode(), AttendanceChoice.values());
         LocalTime arrived = check.optionalTime("arrived", input.arrived(), "09:15");

@@ -26,13 +26,13 @@ import org.hito.platform.StateMoved;
         notice = "council.draft.worded",
         back = "/minutes/{id}/draft")
 public class CorrectFormalities
-        implements InputCommand<MinutesContext, SentFormalities, DraftId>, InlineEdit<MinutesContext> {
+        implements InputCommand<MinutesContext, SessionFormalitiesRequest, DraftId>, InlineEdit<MinutesContext> {
 
     private final SessionFormalities formalities;
     private final DraftMinutes drafts;
-    private final DraftDesk desk;
+    private final MinutesDraftService desk;
 
-    CorrectFormalities(SessionFormalities formalities, DraftMinutes drafts, DraftDesk desk) {
+    CorrectFormalities(SessionFormalities formalities, DraftMinutes drafts, MinutesDraftService desk) {
         this.formalities = formalities;
         this.drafts = drafts;
         this.desk = desk;
@@ -65,7 +65,7 @@ public class CorrectFormalities
     }
 
     @Override
-    public DraftId execute(MinutesContext context, SentFormalities input, InputCheck check) {
+    public DraftId execute(MinutesContext context, SessionFormalitiesRequest input, InputCheck check) {
         SessionType type = input.type() == null ? null : check.choice("type", input.type(), SessionType.values());
         check.validate();
         Minutes minutes = context.minutes();

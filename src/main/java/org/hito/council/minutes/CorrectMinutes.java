@@ -36,13 +36,13 @@ import org.springframework.http.HttpStatus;
         optionalBody = true,
         may = "correct",
         notice = "council.minutes.corrected-notice")
-public class CorrectMinutes implements InputCommand<MinutesContext, SentCorrection, MinutesId> {
+public class CorrectMinutes implements InputCommand<MinutesContext, MinutesCorrectionRequest, MinutesId> {
 
     private static final int MAX_TEXT = 20_000;
 
     private final MinutesTable table;
     private final CanonicalText canonical;
-    private final MinutesTrail trail;
+    private final MinutesAuditWriter auditLog;
     private final MessageSource texts;
     private final CommunityCalendar calendar;
     private final ApplicationEventPublisher events;
@@ -51,14 +51,14 @@ public class CorrectMinutes implements InputCommand<MinutesContext, SentCorrecti
     CorrectMinutes(
             MinutesTable table,
             CanonicalText canonical,
-            MinutesTrail trail,
+            MinutesAuditWriter auditLog,
             MessageSource texts,
             CommunityCalendar calendar,
             ApplicationEventPublisher events,
             Clock clock) {
         this.table = table;
         this.canonical = canonical;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.texts = texts;
         this.calendar = calendar;
         this.events = events;
@@ -82,7 +82,7 @@ public class CorrectMinutes implements InputCommand<MinutesContext, SentCorrecti
     }
 
     @Override
-    public MinutesId execute(MinutesContext context, SentCorrection input, InputCheck check) {
+    public MinutesId execute(MinutesContext context, MinutesCorrectionRequest input, InputCheck check) {
         String words = check.text("text", input.text(), MAX_TEXT);
         check.validate();
         Minutes corrected = context.minutes();
@@ -111,7 +111,7 @@ public class CorrectMinutes implements InputCommand<MinutesContext, SentCorrecti
                 List.of(),
                 null);
         table.add(additional);
-        trail.corrected(additional, link, words, canonical.digest(english));
+        auditLog.corrected(additional, link, words, canonical.digest(english));
         events.publishEvent(new MinutesDrafted(additional.id(), additional.body()));
         return new MinutesId(additional.id());
     }
@@ -127,30 +127,30 @@ public class CorrectMinutes implements InputCommand<MinutesContext, SentCorrecti
     }
 
     private MinutesText write(Minutes corrected, int number, String words, Instant now, Locale language) {
-        Wording wording = new Wording(texts, language, calendar, Map.of());
+        MinutesFormatter minutesFormatter = new MinutesFormatter(texts, language, calendar, Map.of());
         String own = SessionMinutes.number(number);
         String other = SessionMinutes.number(corrected.number());
         List<Part> parts = new ArrayList<>();
         parts.add(new Part(
                 2,
-                wording.say("additional.subject"),
+                minutesFormatter.message("additional.subject"),
                 List.of(
                         new Fact(
-                                wording.say("fact.corrects"),
+                                minutesFormatter.message("fact.corrects"),
                                 corrected.in(language.getLanguage()).title()),
-                        new Fact(wording.say("fact.about"), wording.moment(corrected.about())),
-                        new Fact(wording.say("fact.written"), wording.moment(now)),
-                        new Fact(wording.say("fact.digest"), corrected.digest())),
-                List.of(wording.say("additional.text", other)),
+                        new Fact(minutesFormatter.message("fact.about"), minutesFormatter.moment(corrected.about())),
+                        new Fact(minutesFormatter.message("fact.written"), minutesFormatter.moment(now)),
+                        new Fact(minutesFormatter.message("fact.digest"), corrected.digest())),
+                List.of(minutesFormatter.message("additional.text", other)),
                 null));
         parts.add(new Part(
                 2,
-                wording.say("correction"),
+                minutesFormatter.message("correction"),
                 List.of(),
                 words.lines().map(String::strip).filter(it -> !it.isEmpty()).toList(),
                 null));
         return new MinutesText(
-                wording.say("title.additional", own),
+                minutesFormatter.message("title.additional", own),
                 corrected.in(language.getLanguage()).body(),
                 parts);
     }

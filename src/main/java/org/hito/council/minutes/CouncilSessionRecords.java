@@ -195,7 +195,7 @@ class CouncilSessionRecords implements RecordDeclaration {
                                           FROM council_session_seat s WHERE s.session = council_session.id) AS "roll:json"
                                         FROM council_session WHERE status = 'CLOSED'
                                         """,
-                                        CouncilSessionRecords::came),
+                                        CouncilSessionRecords::normaliseRoll),
                                 (event, roll) -> roll instanceof List<?> seats ? inOrder(seats, CAME) : roll)
                         .since(ROLL),
                 // the matter and status of each agenda item, once the session has closed
@@ -367,17 +367,17 @@ class CouncilSessionRecords implements RecordDeclaration {
     }
 
     /** Converts the roll's timestamps to the format of audit entries. */
-    private static void came(Map<String, @Nullable Object> session) {
+    private static void normaliseRoll(Map<String, @Nullable Object> session) {
         if (session.get(ROLL) instanceof List<?> roll) {
             session.put(
                     ROLL,
                     roll.stream()
-                            .map(it -> it instanceof Map<?, ?> seat ? seated(seat) : it)
+                            .map(it -> it instanceof Map<?, ?> seat ? normaliseSeat(seat) : it)
                             .toList());
         }
     }
 
-    private static Object seated(Map<?, ?> seat) {
+    private static Object normaliseSeat(Map<?, ?> seat) {
         Map<String, @Nullable Object> told = new LinkedHashMap<>();
         seat.forEach((name, value) -> told.put(String.valueOf(name), value));
         for (String moment : List.of("arrived", "left")) {

@@ -8,13 +8,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hito.council.item.ItemKind;
 import org.hito.council.round.EndedBy;
-import org.hito.council.round.InRoom;
+import org.hito.council.round.PresenceQuorum;
 import org.hito.council.round.Round;
 import org.hito.council.rule.Choice;
 import org.hito.council.rule.ChoiceCount;
-import org.hito.council.rule.ChosenBy;
+import org.hito.council.rule.WinningRule;
 import org.hito.council.rule.Outcome;
-import org.hito.council.rule.Reason;
+import org.hito.council.rule.RuleMessage;
 import org.hito.council.rule.Tally;
 import org.hito.council.rule.Vote;
 import org.hito.initiative.Phase;
@@ -24,9 +24,9 @@ final class DecisionText {
 
     private final Round round;
     private final Tally tally;
-    private final Wording words;
+    private final MinutesFormatter words;
 
-    DecisionText(Round round, Wording words) {
+    DecisionText(Round round, MinutesFormatter words) {
         this.round = round;
         this.tally = round.tally();
         this.words = words;
@@ -42,36 +42,36 @@ final class DecisionText {
         }
         if (round.secret()) {
             sentences.add(
-                    words.say(PointVotes.unread(round) && tally.cast() > 0 ? "ballot.destroyed" : "ballot.secret"));
+                    words.message(PointVotes.remainsSealed(round) && tally.cast() > 0 ? "ballot.destroyed" : "ballot.secret"));
         }
         if (tally.seats() > 0) {
             sentences.add(words.count(
                     round.call().inSession() ? "rule.session" : "rule.written",
                     tally.seats(),
-                    InRoom.of(round),
+                    PresenceQuorum.of(round),
                     tally.cast()));
             sentences.add(requirements());
         }
         if (outcome != null
                 && round.call().inSession()
                 && round.roll().stream().anyMatch(it -> it.voted() && !it.attending())) {
-            sentences.add(words.say("rule.left"));
+            sentences.add(words.message("rule.left"));
         }
         if (round.end().by() == EndedBy.SETTLED && tally.uncast() > 0 && !round.secret()) {
-            sentences.add(words.say("closed-early"));
+            sentences.add(words.message("closed-early"));
         }
         if (round.end().by() == EndedBy.CHAIR) {
-            sentences.add(words.say("closed-by-chair"));
+            sentences.add(words.message("closed-by-chair"));
         }
         if (round.end().grounds() != null) {
-            sentences.add(words.say("grounds", Wording.sentence(round.end().grounds())));
+            sentences.add(words.message("grounds", MinutesFormatter.sentence(round.end().grounds())));
         }
         Phase phase = round.item().phase();
         if (round.item().kind() == ItemKind.MILESTONE
                 && phase != null
                 && outcome != null
                 && outcome != Outcome.REJECTED) {
-            sentences.add(words.say(
+            sentences.add(words.message(
                     outcome == Outcome.RETURNED ? "milestone.returned" : "milestone.reached", phase.number()));
         }
         return String.join(" ", sentences);
@@ -79,16 +79,16 @@ final class DecisionText {
 
     private List<String> undecided() {
         if (tally.seats() == 0) {
-            return List.of(words.say("undecided.nobody"));
+            return List.of(words.message("undecided.nobody"));
         }
         return round.end().by() == EndedBy.SESSION && !tally.quorum()
-                ? List.of(words.say("undecided.quorum"))
+                ? List.of(words.message("undecided.quorum"))
                 : words.reasons(round.sentences());
     }
 
     private List<String> motion(Outcome outcome) {
         List<String> sentences = new ArrayList<>();
-        sentences.add(words.say(
+        sentences.add(words.message(
                 round.end().by() == EndedBy.CONSENT ? "decided.consent" : "decided." + outcome, count(outcome)));
         int inFavour = tally.count(Vote.APPROVE) + tally.count(Vote.APPROVE_WITH_CONDITIONS);
         int winning = outcome == Outcome.APPROVED_WITH_CONDITIONS ? inFavour : tally.count(outcome.vote());
@@ -96,7 +96,7 @@ final class DecisionText {
         if (outcome == Outcome.RETURNED && limit != null && tally.count(Vote.REJECT) > limit) {
             sentences.add(words.count("decided.blocked", limit));
         } else if (winning < majority()) {
-            sentences.add(words.say(outcome == Outcome.RETURNED ? "decided.no-majority" : "decided.tie"));
+            sentences.add(words.message(outcome == Outcome.RETURNED ? "decided.no-majority" : "decided.tie"));
         }
         return sentences;
     }
@@ -118,7 +118,7 @@ final class DecisionText {
         List<String> sentences = new ArrayList<>();
         sentences.add(count.chair(words.calendar()
                         .dayOf(Objects.requireNonNull(round.end().at())))
-                .map(it -> words.say("elected.chair", it.name(), words.day(it.from())))
+                .map(it -> words.message("elected.chair", it.name(), words.day(it.from())))
                 .orElseGet(() -> reason(
                         count.chosen().isEmpty() ? "council.choice.none" : "council.choice.chosen", count.chosen())));
         List<Integer> votes = count.result().votes();
@@ -127,7 +127,7 @@ final class DecisionText {
                 .boxed()
                 .filter(it -> votes.get(it - 1) > 0 || !count.withdrawn().contains(it))
                 .sorted(Comparator.comparing(it -> -votes.get(it - 1)))
-                .forEach(it -> counts.add(words.say(
+                .forEach(it -> counts.add(words.message(
                         "count.option",
                         words.count("count.votes", votes.get(it - 1)),
                         choice.option(it).name())));
@@ -135,14 +135,14 @@ final class DecisionText {
             counts.add(words.count("count.BLANK", tally.count(Vote.ABSTAIN)));
         }
         if (!counts.isEmpty()) {
-            sentences.add(Wording.sentence(words.say("elected.count", words.list(counts))));
+            sentences.add(MinutesFormatter.sentence(words.message("elected.count", words.list(counts))));
         }
         if (!count.result().tied().isEmpty()) {
             sentences.add(
                     reason("council.choice.tied", choice.names(count.result().tied())));
         }
         if (chairBrokeTie(count)) {
-            sentences.add(words.say("decided.tie"));
+            sentences.add(words.message("decided.tie"));
         }
         return sentences;
     }
@@ -161,15 +161,15 @@ final class DecisionText {
         String quorum = words.count(round.isSecondCall() ? "rule.quorum.second" : "rule.quorum", tally.quorumNeeded());
         Choice choice = round.item().choice();
         if (round.end().outcome() == null) {
-            return Wording.sentence(quorum);
+            return MinutesFormatter.sentence(quorum);
         }
-        if (choice != null && choice.by() == ChosenBy.MOST_VOTES) {
-            return words.say("rule.most-votes", quorum);
+        if (choice != null && choice.by() == WinningRule.MOST_VOTES) {
+            return words.message("rule.most-votes", quorum);
         }
         int needed = choice == null && round.end().outcome() != Outcome.REJECTED
                 ? Math.max(majority(), round.rule().minimumApprovals())
                 : majority();
-        return words.say("rule.majority", quorum, words.count("count.votes", needed));
+        return words.message("rule.majority", quorum, words.count("count.votes", needed));
     }
 
     private int majority() {
@@ -177,6 +177,6 @@ final class DecisionText {
     }
 
     private String reason(String key, List<String> names) {
-        return Reason.of(key, words.list(names)).in(words.texts(), words.locale());
+        return RuleMessage.of(key, words.list(names)).in(words.texts(), words.locale());
     }
 }

@@ -12,7 +12,7 @@ import org.hito.council.body.Seat;
 import org.hito.council.session.AttendanceEvidence;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionClosed;
-import org.hito.council.session.SessionRecords;
+import org.hito.council.session.SessionReader;
 import org.hito.council.session.SessionSeat;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.StateMoved;
@@ -33,11 +33,11 @@ public class DraftMinutes {
 
     static final Locale SPANISH = Locale.forLanguageTag("es");
 
-    private final SessionRecords sessions;
-    private final GatherSources gather;
+    private final SessionReader sessions;
+    private final MinutesSourceLoader gather;
     private final MinutesTable table;
     private final CanonicalText canonical;
-    private final MinutesTrail trail;
+    private final MinutesAuditWriter auditLog;
     private final Bodies bodies;
     private final MessageSource texts;
     private final CommunityCalendar calendar;
@@ -45,11 +45,11 @@ public class DraftMinutes {
     private final Clock clock;
 
     DraftMinutes(
-            SessionRecords sessions,
-            GatherSources gather,
+            SessionReader sessions,
+            MinutesSourceLoader gather,
             MinutesTable table,
             CanonicalText canonical,
-            MinutesTrail trail,
+            MinutesAuditWriter auditLog,
             Bodies bodies,
             MessageSource texts,
             CommunityCalendar calendar,
@@ -59,7 +59,7 @@ public class DraftMinutes {
         this.gather = gather;
         this.table = table;
         this.canonical = canonical;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.bodies = bodies;
         this.texts = texts;
         this.calendar = calendar;
@@ -71,7 +71,7 @@ public class DraftMinutes {
     @Transactional(propagation = Propagation.MANDATORY)
     public void on(SessionClosed event) {
         Session session = sessions.of(event.session());
-        SessionSources sources = gather.of(session);
+        MinutesSources sources = gather.of(session);
         int number = table.nextNumber(session.body());
         MinutesText spanish = write(sources, number, SPANISH);
         MinutesText english = write(sources, number, Locale.ENGLISH);
@@ -95,16 +95,16 @@ public class DraftMinutes {
                 List.of(),
                 null);
         table.add(minutes);
-        trail.drafted(minutes, canonical.digest(english));
+        auditLog.drafted(minutes, canonical.digest(english));
         events.publishEvent(new MinutesDrafted(minutes.id(), minutes.body()));
     }
 
     /** Generates the text again after the attendance was corrected. */
-    CanonicalText.Both rewrite(UUID id, int number) {
+    CanonicalText.Bilingual rewrite(UUID id, int number) {
         Session session = sessions.of(id);
-        SessionSources sources = gather.of(session);
+        MinutesSources sources = gather.of(session);
         sources.rounds().values().forEach(it -> AttendanceEvidence.recount(it, session.seats()));
-        return new CanonicalText.Both(write(sources, number, SPANISH), write(sources, number, Locale.ENGLISH));
+        return new CanonicalText.Bilingual(write(sources, number, SPANISH), write(sources, number, Locale.ENGLISH));
     }
 
     /** Lets the officers of a corrected session sign its draft. */
@@ -114,19 +114,19 @@ public class DraftMinutes {
         UUID secretary = session.secretarySigner();
         if (!chair.equals(minutes.chair()) || !secretary.equals(minutes.secretary())) {
             table.changeSigners(minutes.id(), chair, secretary);
-            trail.signersChanged(minutes, chair, secretary);
+            auditLog.signersChanged(minutes, chair, secretary);
         }
     }
 
-    private MinutesText write(SessionSources sources, int number, Locale language) {
-        return new SessionMinutes(sources, new Wording(texts, language, calendar, sources.names())).write(number);
+    private MinutesText write(MinutesSources sources, int number, Locale language) {
+        return new SessionMinutes(sources, new MinutesFormatter(texts, language, calendar, sources.names())).write(number);
     }
 
     /** Returns the person who presided or, if nobody did, the holder of the chair. */
     private UUID presided(Session session) {
         return session.seats().stream()
                 .filter(it -> it.position() == Position.CHAIR)
-                .map(DraftMinutes::sat)
+                .map(DraftMinutes::occupant)
                 .filter(Objects::nonNull)
                 .findFirst()
                 .or(() -> bodies.seats(session.body()).stream()
@@ -137,7 +137,7 @@ public class DraftMinutes {
                 .orElseThrow(() -> new StateMoved("problem.minutes-without-chair"));
     }
 
-    private static @Nullable UUID sat(SessionSeat seat) {
+    private static @Nullable UUID occupant(SessionSeat seat) {
         return seat.person() == null ? seat.holder() : seat.person();
     }
 

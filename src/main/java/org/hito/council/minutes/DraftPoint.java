@@ -25,7 +25,7 @@ public record DraftPoint(UUID id, UUID minutes, int number, int place, @Nullable
     public record Wording(
             UUID id, int ordinal, String title, String discussed, String recommendations, UUID by, Instant at) {}
 
-    public @Nullable UUID worded() {
+    public @Nullable UUID wordingId() {
         return wording == null ? null : wording.id();
     }
 

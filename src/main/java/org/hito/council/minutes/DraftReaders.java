@@ -7,19 +7,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Seat;
-import org.hito.council.session.SessionRecords;
+import org.hito.council.session.SessionReader;
 import org.hito.council.session.SessionSeat;
-import org.hito.council.session.Stay;
+import org.hito.council.session.AttendancePeriod;
 import org.springframework.stereotype.Component;
 
 /** Finds the people who are asked to comment on draft minutes: the session's attendees and the body's current members. */
 @Component
 public class DraftReaders {
 
-    private final SessionRecords sessions;
+    private final SessionReader sessions;
     private final Bodies bodies;
 
-    DraftReaders(SessionRecords sessions, Bodies bodies) {
+    DraftReaders(SessionReader sessions, Bodies bodies) {
         this.sessions = sessions;
         this.bodies = bodies;
     }
@@ -29,7 +29,7 @@ public class DraftReaders {
                 ? List.of()
                 : sessions.of(minutes.session()).seats();
         return Stream.concat(
-                        attendance.stream().flatMap(it -> it.sat().stream()).map(Stay::person),
+                        attendance.stream().flatMap(it -> it.attendancePeriods().stream()).map(AttendancePeriod::person),
                         bodies.seats(minutes.body()).stream().map(Seat::holder).flatMap(Stream::ofNullable))
                 .collect(Collectors.toUnmodifiableSet());
     }

@@ -85,7 +85,7 @@ class DraftTable {
                 .list();
     }
 
-    void word(UUID point, DraftPoint.Wording wording) {
+    void addWording(UUID point, DraftPoint.Wording wording) {
         jdbc.sql(
                         """
                         INSERT INTO council_draft_wording (id, point, ordinal, title, discussed, recommendations, written_by, written_at)

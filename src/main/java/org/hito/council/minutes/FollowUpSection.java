@@ -18,7 +18,7 @@ final class FollowUpSection {
 
     private FollowUpSection() {}
 
-    static Part ofConditions(SessionSources sources, Wording words) {
+    static Part ofConditions(MinutesSources sources, MinutesFormatter words) {
         List<List<String>> rows = new ArrayList<>();
         for (AgendaPoint point : sources.session().agenda()) {
             sources.round(point)
@@ -31,18 +31,18 @@ final class FollowUpSection {
     }
 
     /** Adds the action items. A draft of an earlier release has no such section, and gets one only if there are any. */
-    static Optional<Part> withTasks(MinutesText generated, List<AgreedTask> tasks, Wording words) {
+    static Optional<Part> withTasks(MinutesText generated, List<ActionItem> tasks, MinutesFormatter words) {
         if (tasks.isEmpty()) {
             return find(generated);
         }
         List<List<String>> rows = new ArrayList<>(
                 find(generated).map(Part::table).map(Table::rows).orElse(List.of()));
-        for (AgreedTask task : tasks) {
-            Agreed agreed = task.what();
-            String owner = agreed.person() == null
-                    ? Objects.requireNonNullElse(agreed.name(), "")
-                    : words.name(agreed.person());
-            rows.add(row(agreed.text(), "task", task.point(), owner, agreed.until(), words));
+        for (ActionItem task : tasks) {
+            ActionItemDetails actionItemDetails = task.what();
+            String owner = actionItemDetails.person() == null
+                    ? Objects.requireNonNullElse(actionItemDetails.name(), "")
+                    : words.name(actionItemDetails.person());
+            rows.add(row(actionItemDetails.text(), "task", task.point(), owner, actionItemDetails.until(), words));
         }
         return Optional.of(section(rows, words));
     }
@@ -66,20 +66,20 @@ final class FollowUpSection {
                 .findFirst();
     }
 
-    private static List<String> row(String text, String kind, int point, String owner, LocalDate due, Wording words) {
+    private static List<String> row(String text, String kind, int point, String owner, LocalDate due, MinutesFormatter words) {
         return List.of(
-                Wording.line(text),
-                words.say("follow-up." + kind),
-                point == DraftPoint.BESIDE ? words.say("follow-up.other") : SessionMinutes.number(point),
+                MinutesFormatter.line(text),
+                words.message("follow-up." + kind),
+                point == DraftPoint.BESIDE ? words.message("follow-up.other") : SessionMinutes.number(point),
                 owner,
                 words.day(due));
     }
 
-    private static Part section(List<List<String>> rows, Wording words) {
+    private static Part section(List<List<String>> rows, MinutesFormatter words) {
         return rows.isEmpty()
-                ? section(words.say("follow-up"), List.of(words.say("follow-up.none")), null)
+                ? section(words.message("follow-up"), List.of(words.message("follow-up.none")), null)
                 : section(
-                        words.say("follow-up"),
+                        words.message("follow-up"),
                         List.of(),
                         words.table(rows, "description", "kind", "point", "owner", "due"));
     }

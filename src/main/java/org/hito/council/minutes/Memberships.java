@@ -47,7 +47,7 @@ class Memberships {
                                 it)));
         // Earlier releases did not log the holders.
         members.putIfAbsent(opened, (int) session.seats().stream()
-                .filter(it -> it.holder() != null || !it.sat().isEmpty())
+                .filter(it -> it.holder() != null || !it.attendancePeriods().isEmpty())
                 .count());
         return members;
     }

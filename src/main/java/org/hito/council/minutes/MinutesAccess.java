@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Position;
 import org.hito.council.session.SessionAccess;
-import org.hito.council.session.SessionRecords;
+import org.hito.council.session.SessionReader;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
@@ -34,7 +34,7 @@ public class MinutesAccess {
     private final SessionAccess sessions;
     private final People people;
     private final Past past;
-    private final SessionRecords records;
+    private final SessionReader records;
 
     MinutesAccess(
             MinutesTable table,
@@ -43,7 +43,7 @@ public class MinutesAccess {
             SessionAccess sessions,
             People people,
             Past past,
-            SessionRecords records) {
+            SessionReader records) {
         this.past = past;
         this.table = table;
         this.bodies = bodies;
@@ -54,19 +54,19 @@ public class MinutesAccess {
     }
 
     public Minutes visible(UUID id) {
-        return past.there("council_minutes", "id", id, () -> past.ifOpenNow(() -> seen(known(id))));
+        return past.there("council_minutes", "id", id, () -> past.ifOpenNow(() -> requireVisible(load(id))));
     }
 
-    private Minutes known(UUID id) {
+    private Minutes load(UUID id) {
         return table.find(id).orElseThrow(MinutesAccess::unknown);
     }
 
     /** Locks and returns the minutes if the current user may see them. */
     public Minutes lock(UUID id) {
-        return seen(table.lock(id));
+        return requireVisible(table.lock(id));
     }
 
-    private Minutes seen(Minutes minutes) {
+    private Minutes requireVisible(Minutes minutes) {
         if (sees(minutes)) {
             return minutes;
         }
@@ -89,9 +89,9 @@ public class MinutesAccess {
         return ids;
     }
 
-    public MinutesStanding standing(Minutes minutes) {
+    public MinutesSignerRoles signerRoles(Minutes minutes) {
         PersonView person = people.current();
-        return new MinutesStanding(person.id(), signsAs(minutes, person));
+        return new MinutesSignerRoles(person.id(), signsAs(minutes, person));
     }
 
     private Set<SignsAs> signsAs(Minutes minutes, PersonView person) {
@@ -125,7 +125,7 @@ public class MinutesAccess {
     private Optional<UUID> replacementChair(Minutes minutes) {
         Set<UUID> attended = Stream.ofNullable(minutes.session())
                 .flatMap(it -> records.of(it).seats().stream())
-                .flatMap(it -> it.sat().stream())
+                .flatMap(it -> it.attendancePeriods().stream())
                 .map(it -> it.person())
                 .collect(Collectors.toSet());
         return bodies.seats(minutes.body()).stream()

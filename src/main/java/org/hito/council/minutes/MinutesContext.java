@@ -12,7 +12,7 @@ import org.springframework.stereotype.Component;
  *
  * @param target the request, from which some commands read a point number or the version that the user has seen
  */
-public record MinutesContext(Minutes minutes, MinutesStanding standing, Target target) {
+public record MinutesContext(Minutes minutes, MinutesSignerRoles standing, Target target) {
 
     int pointNumber() {
         return target.number("number", "problem.point-not-found");
@@ -59,7 +59,7 @@ public record MinutesContext(Minutes minutes, MinutesStanding standing, Target t
         }
 
         private MinutesContext of(Minutes minutes, Target target) {
-            return new MinutesContext(minutes, access.standing(minutes), target);
+            return new MinutesContext(minutes, access.signerRoles(minutes), target);
         }
     }
 }

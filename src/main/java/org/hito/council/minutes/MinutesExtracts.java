@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.hito.council.minutes.MinutesText.Part;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
-import org.hito.council.session.SessionRecords;
+import org.hito.council.session.SessionReader;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Team;
 import org.hito.platform.CurrentActor;
@@ -34,8 +34,8 @@ public class MinutesExtracts {
 
     private final MinutesTable table;
     private final MinutesAccess access;
-    private final MinutesPaper paper;
-    private final SessionRecords sessions;
+    private final MinutesPdf paper;
+    private final SessionReader sessions;
     private final RoundList rounds;
     private final Initiatives initiatives;
     private final Team team;
@@ -44,8 +44,8 @@ public class MinutesExtracts {
     MinutesExtracts(
             MinutesTable table,
             MinutesAccess access,
-            MinutesPaper paper,
-            SessionRecords sessions,
+            MinutesPdf paper,
+            SessionReader sessions,
             RoundList rounds,
             Initiatives initiatives,
             Team team,
@@ -128,7 +128,7 @@ public class MinutesExtracts {
     private Predicate<UUID> recused(List<Point> points) {
         List<Round> latest =
                 points.stream().flatMap(it -> rounds.last(it.item()).stream()).toList();
-        return person -> latest.stream().anyMatch(it -> it.papersClosedTo(person));
+        return person -> latest.stream().anyMatch(it -> it.documentsHiddenFrom(person));
     }
 
     private List<Point> points(Minutes minutes, UUID initiative) {

@@ -10,10 +10,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemKind;
-import org.hito.council.item.Paper;
+import org.hito.council.item.ItemDocument;
 import org.hito.council.item.Question;
 import org.hito.council.round.OpenItem;
-import org.hito.council.session.LastMinutes;
+import org.hito.council.session.MinutesAwaitingApproval;
 import org.hito.platform.Permission;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -23,22 +23,22 @@ import org.springframework.transaction.annotation.Transactional;
 
 /** Asks a body to approve minutes at a session. An advisory council does not vote, so it is never asked. */
 @Component
-class MinutesForAgenda implements LastMinutes {
+class MinutesForAgenda implements MinutesAwaitingApproval {
 
     private final JdbcClient jdbc;
-    private final MinutesPoints points;
+    private final MinutesApprovalTable points;
     private final MinutesList minutes;
-    private final DraftDesk drafts;
+    private final MinutesDraftService drafts;
     private final OpenItem openItem;
-    private final ApprovalWords words;
+    private final MinutesApprovalTexts words;
 
     MinutesForAgenda(
             JdbcClient jdbc,
-            MinutesPoints points,
+            MinutesApprovalTable points,
             MinutesList minutes,
-            DraftDesk drafts,
+            MinutesDraftService drafts,
             OpenItem openItem,
-            ApprovalWords words) {
+            MinutesApprovalTexts words) {
         this.jdbc = jdbc;
         this.points = points;
         this.minutes = minutes;
@@ -75,7 +75,7 @@ class MinutesForAgenda implements LastMinutes {
 
     @Override
     @Transactional(propagation = Propagation.MANDATORY)
-    public List<UUID> asked(UUID body, UUID secretary, List<UUID> ids) {
+    public List<UUID> submitApprovals(UUID body, UUID secretary, List<UUID> ids) {
         Map<UUID, Minutes> waiting = waiting(body).stream().collect(Collectors.toMap(Minutes::id, Function.identity()));
         List<UUID> asked = new ArrayList<>();
         for (UUID id : ids) {
@@ -95,11 +95,11 @@ class MinutesForAgenda implements LastMinutes {
                         1,
                         words.title(drafted.number()),
                         words.text(),
-                        List.of(new Paper(drafted.spanish().title(), "/minutes/" + drafted.id(), drafted.digest())),
+                        List.of(new ItemDocument(drafted.spanish().title(), "/minutes/" + drafted.id(), drafted.digest())),
                         List.of(),
                         secretary)
                 .atSessions());
-        points.ask(item.id(), drafted.id());
+        points.add(item.id(), drafted.id());
         return item.id();
     }
 
@@ -107,7 +107,7 @@ class MinutesForAgenda implements LastMinutes {
     public Permission vote(UUID item) {
         return points.minutes(item)
                 .flatMap(minutes::find)
-                .map(it -> drafts.heard(it, true))
+                .map(it -> drafts.commentsSettled(it, true))
                 .orElse(Permission.granted());
     }
 

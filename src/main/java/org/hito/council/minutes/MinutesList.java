@@ -44,9 +44,9 @@ public class MinutesList implements MinutesOfSession {
     public record Filter(@Nullable UUID body, @Nullable UUID session, @Nullable MinutesStatus status) {}
 
     @Override
-    public List<Paper> of(UUID session) {
+    public List<MinutesReference> of(UUID session) {
         return page(new Filter(null, session, null), null, 1).items().stream()
-                .map(it -> new Paper(it.id(), it.number()))
+                .map(it -> new MinutesReference(it.id(), it.number()))
                 .toList();
     }
 

@@ -17,7 +17,7 @@ import org.springframework.stereotype.Component;
 public class MinutesOfVote {
 
     /** @param number of the minutes, or null if the user can have them generated */
-    public record Told(@Nullable Integer number, String path) {}
+    public record MinutesReference(@Nullable Integer number, String path) {}
 
     private final MinutesTable table;
     private final MinutesAccess access;
@@ -34,7 +34,7 @@ public class MinutesOfVote {
     }
 
     /** Counts the body's written votes for which the user can have minutes generated. Returns 0 when a past date is shown. */
-    public long untold(UUID body) {
+    public long countWithoutMinutes(UUID body) {
         if (PastMoment.read() != null) {
             return 0;
         }
@@ -44,14 +44,14 @@ public class MinutesOfVote {
     }
 
     /** Returns null if the user may neither read nor request the minutes. */
-    public @Nullable Told of(UUID id) {
+    public @Nullable MinutesReference of(UUID id) {
         Optional<Minutes> written = table.ofRound(id);
         if (written.isPresent()) {
             return written.filter(access::sees)
-                    .map(it -> new Told(it.number(), "/minutes/" + it.id()))
+                    .map(it -> new MinutesReference(it.number(), "/minutes/" + it.id()))
                     .orElse(null);
         }
         Round round = rounds.get(id);
-        return commands.permits(TellWrittenVote.class, round) ? new Told(null, "/minutes#votes-title") : null;
+        return commands.permits(DraftWrittenVoteMinutes.class, round) ? new MinutesReference(null, "/minutes#votes-title") : null;
     }
 }

@@ -10,10 +10,10 @@ import org.springframework.stereotype.Component;
 @Component
 class MinutesOnAgenda {
 
-    private final MinutesPoints points;
+    private final MinutesApprovalTable points;
     private final Moments moments;
 
-    MinutesOnAgenda(MinutesPoints points, Moments moments) {
+    MinutesOnAgenda(MinutesApprovalTable points, Moments moments) {
         this.points = points;
         this.moments = moments;
     }
@@ -33,11 +33,11 @@ class MinutesOnAgenda {
     Permission wording(Minutes minutes) {
         return Permission.granted()
                 .unless(
-                        ahead(minutes).filter(MinutesPoints.Ahead::voting),
+                        ahead(minutes).filter(MinutesApprovalTable.ScheduledApproval::voting),
                         it -> new StateMoved("problem.minutes-voted-on"));
     }
 
-    private Optional<MinutesPoints.Ahead> ahead(Minutes minutes) {
-        return minutes.status() == MinutesStatus.DRAFT ? points.ahead(minutes.id()) : Optional.empty();
+    private Optional<MinutesApprovalTable.ScheduledApproval> ahead(Minutes minutes) {
+        return minutes.status() == MinutesStatus.DRAFT ? points.scheduledApproval(minutes.id()) : Optional.empty();
     }
 }

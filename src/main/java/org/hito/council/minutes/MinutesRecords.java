@@ -32,10 +32,10 @@ class MinutesRecords implements RecordDeclaration {
     private static final String MINUTES = "minutes";
 
     private static final Map<String, MinutesStatus> STANDS = Map.of(
-            MinutesTrail.DRAFTED, MinutesStatus.DRAFT,
-            MinutesTrail.APPROVED, MinutesStatus.APPROVED,
-            MinutesTrail.CARRIED, MinutesStatus.APPROVED,
-            MinutesTrail.CLOSED, MinutesStatus.SIGNED);
+            MinutesAuditWriter.DRAFTED, MinutesStatus.DRAFT,
+            MinutesAuditWriter.APPROVED, MinutesStatus.APPROVED,
+            MinutesAuditWriter.CARRIED, MinutesStatus.APPROVED,
+            MinutesAuditWriter.CLOSED, MinutesStatus.SIGNED);
 
     private final AuditedRows rows;
     private final JsonMapper json;
@@ -83,7 +83,7 @@ class MinutesRecords implements RecordDeclaration {
                         "council.minutes-shared",
                         "council.minutes-signature-refused",
                         "council.minutes-signed",
-                        MinutesTrail.SIGNERS_CHANGED,
+                        MinutesAuditWriter.SIGNERS_CHANGED,
                         "council.minutes-worded",
                         "council.vote-told")
                 .with(minutesEvents())
@@ -99,7 +99,7 @@ class MinutesRecords implements RecordDeclaration {
 
     private PublishedEvents minutesEvents() {
         return PublishedEvents.of("minutes", "/minutes/{minutes}", "minutes")
-                .on("approved", MinutesTrail.APPROVED, MinutesTrail.CARRIED)
+                .on("approved", MinutesAuditWriter.APPROVED, MinutesAuditWriter.CARRIED)
                 .on("signed", "council.minutes-closed")
                 .visibleIf("council_minutes", minutesList::searchCondition);
     }
@@ -137,7 +137,7 @@ class MinutesRecords implements RecordDeclaration {
                 // minutes are drafted only once, however their text changes later
                 new Comparison(
                                 MINUTES,
-                                Set.of(MinutesTrail.DRAFTED),
+                                Set.of(MinutesAuditWriter.DRAFTED),
                                 List.of(MINUTES),
                                 List.of("tookPlaceAt", "draftedAt"),
                                 LAST,
@@ -148,7 +148,7 @@ class MinutesRecords implements RecordDeclaration {
                         .since("tookPlaceAt", "draftedAt"),
                 new Comparison(
                                 MINUTES,
-                                Set.of(MinutesTrail.DRAFTED, MinutesTrail.SIGNERS_CHANGED),
+                                Set.of(MinutesAuditWriter.DRAFTED, MinutesAuditWriter.SIGNERS_CHANGED),
                                 List.of(MINUTES),
                                 List.of("chair", "secretary"),
                                 LAST,
@@ -169,7 +169,7 @@ class MinutesRecords implements RecordDeclaration {
                         (event, value) -> String.valueOf(STANDS.get(event))),
                 new Comparison(
                                 MINUTES,
-                                Set.of(MinutesTrail.APPROVED, MinutesTrail.CARRIED),
+                                Set.of(MinutesAuditWriter.APPROVED, MinutesAuditWriter.CARRIED),
                                 List.of(MINUTES),
                                 List.of("approvedAt", "approvedBy"),
                                 COPY,
@@ -201,7 +201,7 @@ class MinutesRecords implements RecordDeclaration {
                                 """)),
                 new Comparison(
                                 MINUTES,
-                                Set.of(MinutesTrail.CLOSED),
+                                Set.of(MinutesAuditWriter.CLOSED),
                                 List.of(MINUTES),
                                 List.of("checkpoint"),
                                 COPY,
@@ -209,9 +209,9 @@ class MinutesRecords implements RecordDeclaration {
                         .since("checkpoint"),
                 new Comparison(
                         MINUTES,
-                        Set.of(MinutesTrail.CLOSED),
+                        Set.of(MinutesAuditWriter.CLOSED),
                         List.of(MINUTES),
-                        List.copyOf(SignedPapers.FIELDS.values()),
+                        List.copyOf(SignedMinutesVerifier.FIELDS.values()),
                         LAST,
                         of(
                                 """

@@ -85,13 +85,13 @@ class MinutesTable {
                 .param(minutes.chair())
                 .param(minutes.secretary())
                 .param(Timestamp.from(minutes.about()))
-                .param(canonical.write(new CanonicalText.Both(minutes.spanish(), minutes.english())))
+                .param(canonical.write(new CanonicalText.Bilingual(minutes.spanish(), minutes.english())))
                 .param(minutes.digest())
                 .param(Timestamp.from(minutes.draftedAt()))
                 .update();
     }
 
-    void reword(UUID id, CanonicalText.Both text, String digest) {
+    void reword(UUID id, CanonicalText.Bilingual text, String digest) {
         jdbc.sql("UPDATE council_minutes SET text = ?, digest = ? WHERE id = ?")
                 .params(canonical.write(text), digest, id)
                 .update();
@@ -138,7 +138,7 @@ class MinutesTable {
                 .update();
     }
 
-    Optional<byte[]> paper(UUID id, String language) {
+    Optional<byte[]> pdf(UUID id, String language) {
         return jdbc.sql("SELECT content FROM council_minutes_file WHERE minutes = ? AND language = ?")
                 .params(id, language)
                 .query((row, n) -> row.getBytes(1))
@@ -216,7 +216,7 @@ class MinutesTable {
             throws SQLException {
         UUID id = row.getObject("id", UUID.class);
         UUID corrects = row.getObject("corrects", UUID.class);
-        CanonicalText.Both text = canonical.read(row.getString("text"));
+        CanonicalText.Bilingual text = canonical.read(row.getString("text"));
         return new Minutes(
                 id,
                 row.getObject("body", UUID.class),

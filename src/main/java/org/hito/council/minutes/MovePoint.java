@@ -21,12 +21,12 @@ import org.hito.platform.Permission;
         notice = "council.draft.moved",
         back = "/minutes/{id}/draft",
         errors = CommandRoute.Errors.ALL)
-public class MovePoint implements InputCommand<MinutesContext, SentPlace, DraftId> {
+public class MovePoint implements InputCommand<MinutesContext, PointPositionRequest, DraftId> {
 
-    private final DraftDesk desk;
+    private final MinutesDraftService desk;
     private final DraftTable table;
 
-    MovePoint(DraftDesk desk, DraftTable table) {
+    MovePoint(MinutesDraftService desk, DraftTable table) {
         this.desk = desk;
         this.table = table;
     }
@@ -42,7 +42,7 @@ public class MovePoint implements InputCommand<MinutesContext, SentPlace, DraftI
     }
 
     @Override
-    public DraftId execute(MinutesContext context, SentPlace input, InputCheck check) {
+    public DraftId execute(MinutesContext context, PointPositionRequest input, InputCheck check) {
         check.validate();
         Integer place = input.place();
         if (place == null) {
@@ -58,7 +58,7 @@ public class MovePoint implements InputCommand<MinutesContext, SentPlace, DraftI
         }
         int now = order.indexOf(moved) + 1;
         if (now != moved.place()) {
-            desk.follow(minutes, RewordMinutes.Change.REARRANGED, Map.of("point", moved.number(), "place", now));
+            desk.rebuild(minutes, RewordMinutes.Change.REARRANGED, Map.of("point", moved.number(), "place", now));
         }
         return new DraftId(minutes.id());
     }

@@ -20,12 +20,12 @@ final class PointMinutes {
     /** The voting log has the full text of a longer question. */
     static final int SUMMARY_LINES = 3;
 
-    private final SessionSources sources;
+    private final MinutesSources sources;
     private final AgendaPoint point;
     private final Item item;
-    private final Wording words;
+    private final MinutesFormatter words;
 
-    PointMinutes(SessionSources sources, AgendaPoint point, Wording words) {
+    PointMinutes(MinutesSources sources, AgendaPoint point, MinutesFormatter words) {
         this.sources = sources;
         this.point = point;
         this.item = Objects.requireNonNull(sources.items().get(point.item()));
@@ -35,15 +35,15 @@ final class PointMinutes {
     List<Part> write() {
         if (point.status() == AgendaStatus.WAITING || point.status() == AgendaStatus.LEFT_OUT) {
             String grounds =
-                    point.grounds() == null ? "" : " " + words.say("grounds", Wording.sentence(point.grounds()));
+                    point.grounds() == null ? "" : " " + words.message("grounds", MinutesFormatter.sentence(point.grounds()));
             return List.of(opening(Stream.concat(
-                            Stream.of(words.say("left-out") + grounds),
+                            Stream.of(words.message("left-out") + grounds),
                             sources.round(point).stream()
                                     .flatMap(it -> new VoteStatements(sources, it, words).write().stream()))
                     .toList()));
         }
         if (point.slot().last()) {
-            return List.of(opening(List.of(words.say("any-other"))));
+            return List.of(opening(List.of(words.message("any-other"))));
         }
         if (sources.body().advisory()) {
             return List.of(opening(summary()));
@@ -57,7 +57,7 @@ final class PointMinutes {
     private Part opening(List<String> sentences) {
         return new Part(
                 2,
-                words.say("point", SessionMinutes.number(point.number()), sources.title(point, words)),
+                words.message("point", SessionMinutes.number(point.number()), sources.title(point, words)),
                 List.of(),
                 sentences,
                 null,
@@ -66,7 +66,7 @@ final class PointMinutes {
 
     private List<String> summary() {
         if (sources.approvals().contains(item.id())) {
-            return List.of(words.say("summary.minutes"));
+            return List.of(words.message("summary.minutes"));
         }
         List<String> lines = new ArrayList<>(question());
         String context = context();
@@ -81,16 +81,16 @@ final class PointMinutes {
         Optional.ofNullable(item.initiative())
                 .map(sources.initiatives()::get)
                 .filter(it -> !point.title().contains(it))
-                .ifPresent(it -> sentences.add(words.say("summary.initiative", it)));
+                .ifPresent(it -> sentences.add(words.message("summary.initiative", it)));
         if (point.slot().presenter() != null) {
             sentences.add(
-                    Wording.sentence(words.say("summary.presenter", point.slot().presenter())));
+                    MinutesFormatter.sentence(words.message("summary.presenter", point.slot().presenter())));
         }
         if (item.submission() > 1) {
             sentences.add(words.count("summary.resubmitted", item.submission() - 1));
         }
         if (!item.parties().isEmpty()) {
-            sentences.add(Wording.sentence(words.say("summary.parties", words.list(item.parties()))));
+            sentences.add(MinutesFormatter.sentence(words.message("summary.parties", words.list(item.parties()))));
         }
         return String.join(" ", sentences);
     }
@@ -108,23 +108,23 @@ final class PointMinutes {
                         : lines.stream()
                                 .limit(SUMMARY_LINES)
                                 .takeWhile(it -> !it.endsWith(":") && !it.startsWith(FrozenText.BULLET)))
-                .map(Wording::sentence)
+                .map(MinutesFormatter::sentence)
                 .collect(Collectors.joining(" "));
         if (!whole && item.kind() == ItemKind.MILESTONE) {
             // The text of a milestone ends with what the council is asked to do.
             quoted += " […] " + lines.get(lines.size() - 1);
         }
-        String request = quoted.isEmpty() ? "" : words.say("summary.request", words.quote(quoted));
-        return List.of(whole ? request : (request + " " + words.say("asked.in-annex")).strip());
+        String request = quoted.isEmpty() ? "" : words.message("summary.request", words.quote(quoted));
+        return List.of(whole ? request : (request + " " + words.message("asked.in-annex")).strip());
     }
 
     private List<String> decision() {
         if (point.heard()) {
-            return List.of(words.say("noted"));
+            return List.of(words.message("noted"));
         }
         Round round = sources.round(point).orElse(null);
         if (round == null) {
-            return List.of(words.say("undecided.quorum") + " "
+            return List.of(words.message("undecided.quorum") + " "
                     + words.count("rule.unopened", point.present(), point.needed()));
         }
         List<String> lines = new ArrayList<>();

@@ -24,11 +24,11 @@ import org.jspecify.annotations.Nullable;
 /** Writes the part of the minutes that lists how each seat voted on an agenda item, with its reasons and any show of hands. */
 final class PointVotes {
 
-    private final SessionSources sources;
+    private final MinutesSources sources;
     private final AgendaPoint point;
-    private final Wording words;
+    private final MinutesFormatter words;
 
-    PointVotes(SessionSources sources, AgendaPoint point, Wording words) {
+    PointVotes(MinutesSources sources, AgendaPoint point, MinutesFormatter words) {
         this.sources = sources;
         this.point = point;
         this.words = words;
@@ -37,8 +37,8 @@ final class PointVotes {
     Part counted(Round voted) {
         Tally tally = voted.tally();
         ChoiceCount marked = voted.choice();
-        if (unread(voted)) {
-            return part(voted, List.of(), List.of(words.say("secret.destroyed")));
+        if (remainsSealed(voted)) {
+            return part(voted, List.of(), List.of(words.message("secret.destroyed")));
         }
         Choice choice = voted.item().choice();
         List<Fact> counts = marked == null
@@ -54,19 +54,19 @@ final class PointVotes {
                     .filter(it -> it.mayVote() && !it.voted() && voters.missing(it) == why)
                     .count();
             if (seats > 0 || why == Voters.Missing.NOT_CAST) {
-                facts.add(new Fact(words.say("vote." + why), SessionMinutes.number(seats)));
+                facts.add(new Fact(words.message("vote." + why), SessionMinutes.number(seats)));
             }
         }
         return part(
                 voted,
                 facts,
                 voted.secretGrounds().stream()
-                        .map(it -> words.say("secret.grounds", Wording.line(it)))
+                        .map(it -> words.message("secret.grounds", MinutesFormatter.line(it)))
                         .toList());
     }
 
     /** Whether this is a secret vote that ended without a decision, so that its ballots were never opened. */
-    static boolean unread(Round voted) {
+    static boolean remainsSealed(Round voted) {
         return voted.secret() && voted.countIsSealed();
     }
 
@@ -74,7 +74,7 @@ final class PointVotes {
         Choice choice = voted.item().choice();
         return new Part(
                 3,
-                words.say("votes"),
+                words.message("votes"),
                 facts,
                 sentences,
                 words.table(
@@ -93,7 +93,7 @@ final class PointVotes {
 
     /** Marking no option in an election is a blank vote, which is not the same as an abstention in Colombia. */
     private String label(Vote vote, @Nullable Choice choice) {
-        return words.say(vote == Vote.ABSTAIN && choice != null ? "vote.BLANK" : "vote." + vote);
+        return words.message(vote == Vote.ABSTAIN && choice != null ? "vote.BLANK" : "vote." + vote);
     }
 
     private Fact fact(Vote vote, @Nullable Choice choice, Tally tally) {
@@ -104,7 +104,7 @@ final class PointVotes {
         return IntStream.rangeClosed(1, count.result().votes().size())
                 .mapToObj(it -> new Fact(
                         count.withdrawn().contains(it)
-                                ? words.say(
+                                ? words.message(
                                         "withdrawn", count.choice().option(it).name())
                                 : count.choice().option(it).name(),
                         SessionMinutes.number(count.result().votes().get(it - 1))));
@@ -117,17 +117,17 @@ final class PointVotes {
                     ? label(ballot.vote(), choice)
                     : choice.named(ballot.chosen());
             return sources.phoned(voted, seat)
-                    .map(it -> words.say("by-phone", said, words.name(it.writtenBy()), words.moment(it.at())))
+                    .map(it -> words.message("by-phone", said, words.name(it.writtenBy()), words.moment(it.at())))
                     .orElseGet(() -> ballot.way() == Way.SILENCE
-                            ? words.say("by-silence", said)
-                            : hand(seat).isPresent() ? words.say("by-hand", said) : said);
+                            ? words.message("by-silence", said)
+                            : hand(seat).isPresent() ? words.message("by-hand", said) : said);
         }
-        return words.say("vote." + (seat.voted() ? "SECRET" : new Voters(sources, voted, words).missing(seat)));
+        return words.message("vote." + (seat.voted() ? "SECRET" : new Voters(sources, voted, words).missing(seat)));
     }
 
     private String reasons(RollSeat seat) {
         Ballot ballot = seat.counted();
-        return ballot == null || ballot.grounds() == null ? "" : Wording.line(ballot.grounds());
+        return ballot == null || ballot.grounds() == null ? "" : MinutesFormatter.line(ballot.grounds());
     }
 
     /** Returns the shown hand that counts as the seat's ballot. */
@@ -140,10 +140,10 @@ final class PointVotes {
     /** Lists who recorded each shown hand, and any objection by the member. */
     Optional<Part> hands(Round voted) {
         List<String> lines = point.hands().stream()
-                .map(it -> words.say(
+                .map(it -> words.message(
                                 "hand",
                                 institution(it),
-                                said(it, voted),
+                                describeHand(it, voted),
                                 words.name(it.recordedBy()),
                                 words.hour(it.at()))
                         + objection(it)
@@ -153,11 +153,11 @@ final class PointVotes {
     }
 
     /** Describes what a hand voted for; several options are read from its ballot. */
-    private String said(ShownHand hand, Round voted) {
+    private String describeHand(ShownHand hand, Round voted) {
         Choice choice =
                 Objects.requireNonNull(sources.items().get(point.item())).choice();
         if (choice == null) {
-            return words.say("vote." + hand.vote());
+            return words.message("vote." + hand.vote());
         }
         return hand.option() != null
                 ? choice.option(hand.option()).name()
@@ -175,7 +175,7 @@ final class PointVotes {
                 .filter(it -> it.seat().equals(hand.seat()))
                 .map(SessionSeat::institution)
                 .findFirst()
-                .orElse(words.say("nobody"));
+                .orElse(words.message("nobody"));
     }
 
     /** Returns a note if the member later voted on a device, which is the vote that counts. */
@@ -185,12 +185,12 @@ final class PointVotes {
                         .flatMap(it -> Stream.ofNullable(it.counted()))
                         .allMatch(hand::stands)
                 ? ""
-                : " " + words.say("hand.replaced");
+                : " " + words.message("hand.replaced");
     }
 
     private String objection(ShownHand hand) {
         return hand.objection() == null || hand.objectedAt() == null
                 ? ""
-                : " " + words.say("hand.objection", words.hour(hand.objectedAt()), Wording.line(hand.objection()));
+                : " " + words.message("hand.objection", words.hour(hand.objectedAt()), MinutesFormatter.line(hand.objection()));
     }
 }

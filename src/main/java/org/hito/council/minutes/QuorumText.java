@@ -9,21 +9,21 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.hito.council.minutes.MinutesText.Part;
 import org.hito.council.round.Round;
-import org.hito.council.rule.Call;
+import org.hito.council.rule.VoteCall;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionMode;
 import org.hito.council.session.SessionSeat;
-import org.hito.council.session.Stay;
+import org.hito.council.session.AttendancePeriod;
 
 /** Writes the verification of the quorum, with the statements that a session with online participants needs. */
 final class QuorumText {
 
-    private final SessionSources sources;
+    private final MinutesSources sources;
     private final Session session;
     private final Instant began;
-    private final Wording words;
+    private final MinutesFormatter words;
 
-    QuorumText(SessionSources sources, Wording words) {
+    QuorumText(MinutesSources sources, MinutesFormatter words) {
         this.sources = sources;
         this.session = sources.session();
         this.began = Objects.requireNonNull(session.started());
@@ -37,10 +37,10 @@ final class QuorumText {
         if (!advisory) {
             lines.addAll(changes());
         }
-        if (session.mode() == SessionMode.REMOTE || stays().anyMatch(Stay::remote)) {
-            String identity = words.say("remote.identity");
+        if (session.mode() == SessionMode.REMOTE || stays().anyMatch(AttendancePeriod::remote)) {
+            String identity = words.message("remote.identity");
             lines.add(
-                    advisory ? identity : words.say(lasted() ? "remote.quorum" : "remote.no-quorum") + " " + identity);
+                    advisory ? identity : words.message(lasted() ? "remote.quorum" : "remote.no-quorum") + " " + identity);
         }
         return words.section(advisory ? "roll-call" : "quorum", lines).as(MinutesText.Section.QUORUM);
     }
@@ -49,31 +49,31 @@ final class QuorumText {
         List<SessionSeat> seats = session.seats();
         return words.count(
                 "quorum.advisory",
-                (int) seats.stream().filter(it -> !it.sat().isEmpty()).count(),
+                (int) seats.stream().filter(it -> !it.attendancePeriods().isEmpty()).count(),
                 (int) seats.stream()
-                        .filter(it -> it.holder() != null || !it.sat().isEmpty())
+                        .filter(it -> it.holder() != null || !it.attendancePeriods().isEmpty())
                         .count());
     }
 
     private String opening() {
         String counted = words.count("quorum.opening", presentAt(began), membersAt(began), neededAt(began)) + " ";
         if (presentAt(began) >= neededAt(began)) {
-            return counted + words.say("quorum.verified");
+            return counted + words.message("quorum.verified");
         }
         return counted
-                + Stream.concat(stays().map(Stay::from), sources.members().keySet().stream())
+                + Stream.concat(stays().map(AttendancePeriod::from), sources.members().keySet().stream())
                         .sorted()
                         .filter(it -> presentAt(it) >= neededAt(it))
                         .findFirst()
-                        .map(it -> words.say("quorum.later", words.hour(it)))
-                        .orElseGet(() -> words.say("quorum.never"));
+                        .map(it -> words.message("quorum.later", words.hour(it)))
+                        .orElseGet(() -> words.message("quorum.never"));
     }
 
     /** One sentence each time a seat was filled or vacated. */
     private List<String> changes() {
         return sources.members().tailMap(began, false).keySet().stream()
                 .filter(it -> membersAt(it) != membersAt(it.minusNanos(1)))
-                .map(it -> words.say(
+                .map(it -> words.message(
                         "quorum.changed", words.hour(it), words.spelled(membersAt(it)), words.spelled(neededAt(it))))
                 .toList();
     }
@@ -100,16 +100,16 @@ final class QuorumText {
                 .findFirst()
                 .map(Round::rule)
                 .orElse(sources.body().rule())
-                .quorumOf(membersAt(at), new Call(true, session.secondCall()));
+                .quorumOf(membersAt(at), new VoteCall(true, session.secondCall()));
     }
 
     private int presentAt(Instant at) {
         return (int) session.seats().stream()
-                .filter(seat -> seat.sat().stream().anyMatch(it -> it.covers(at)))
+                .filter(seat -> seat.attendancePeriods().stream().anyMatch(it -> it.covers(at)))
                 .count();
     }
 
-    private Stream<Stay> stays() {
-        return session.seats().stream().flatMap(it -> it.sat().stream());
+    private Stream<AttendancePeriod> stays() {
+        return session.seats().stream().flatMap(it -> it.attendancePeriods().stream());
     }
 }

@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.council.round.RoundList;
 import org.hito.council.session.AgendaPoint;
-import org.hito.council.session.SessionRecords;
+import org.hito.council.session.SessionReader;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.springframework.stereotype.Component;
@@ -16,11 +16,11 @@ import org.springframework.stereotype.Component;
 @Component
 class RecusedMembers {
 
-    private final SessionRecords sessions;
+    private final SessionReader sessions;
     private final RoundList rounds;
     private final People people;
 
-    RecusedMembers(SessionRecords sessions, RoundList rounds, People people) {
+    RecusedMembers(SessionReader sessions, RoundList rounds, People people) {
         this.sessions = sessions;
         this.rounds = rounds;
         this.people = people;
@@ -37,7 +37,7 @@ class RecusedMembers {
         Set<UUID> recused = items.flatMap(it -> rounds.last(it).stream())
                 .flatMap(round -> round.roll().stream()
                         .flatMap(it -> Stream.ofNullable(it.holder()))
-                        .filter(round::papersClosedTo))
+                        .filter(round::documentsHiddenFrom))
                 .collect(Collectors.toSet());
         return people.all(recused).values().stream()
                 .map(PersonView::displayName)

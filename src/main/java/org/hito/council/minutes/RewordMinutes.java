@@ -15,12 +15,12 @@ public class RewordMinutes {
 
     private final MinutesTable table;
     private final CanonicalText canonical;
-    private final MinutesTrail trail;
+    private final MinutesAuditWriter auditLog;
 
-    RewordMinutes(MinutesTable table, CanonicalText canonical, MinutesTrail trail) {
+    RewordMinutes(MinutesTable table, CanonicalText canonical, MinutesAuditWriter auditLog) {
         this.table = table;
         this.canonical = canonical;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     /**
@@ -29,10 +29,10 @@ public class RewordMinutes {
      * @param told further data for the audit entry
      */
     @Transactional(propagation = Propagation.MANDATORY)
-    public void execute(Minutes minutes, CanonicalText.Both text, Change change, Map<String, @Nullable Object> told) {
+    public void execute(Minutes minutes, CanonicalText.Bilingual text, Change change, Map<String, @Nullable Object> told) {
         String digest = canonical.digest(text.es());
         table.reword(minutes.id(), text, digest);
-        trail.reworded(minutes, change, told, digest, canonical.digest(text.en()));
+        auditLog.reworded(minutes, change, told, digest, canonical.digest(text.en()));
     }
 
     /** The kind of change to the text of a draft. */

@@ -15,13 +15,13 @@ import org.hito.council.session.SessionType;
 /** Writes the minutes of a session in one language. It states only what was recorded. */
 final class SessionMinutes {
 
-    private final SessionSources sources;
+    private final MinutesSources sources;
     private final Session session;
     private final Instant began;
     private final Instant ended;
-    private final Wording words;
+    private final MinutesFormatter words;
 
-    SessionMinutes(SessionSources sources, Wording words) {
+    SessionMinutes(MinutesSources sources, MinutesFormatter words) {
         this.sources = sources;
         this.session = sources.session();
         this.began = Objects.requireNonNull(session.started());
@@ -42,7 +42,7 @@ final class SessionMinutes {
         parts.add(close());
         parts.add(log.listing());
         return new MinutesText(
-                words.say("title", number(number)),
+                words.message("title", number(number)),
                 sources.body().nameAt(sources.session().ended()),
                 parts,
                 log.write());
@@ -55,20 +55,20 @@ final class SessionMinutes {
 
     private Part header() {
         SessionType type = session.formalities().type();
-        String convened = words.say(
+        String convened = words.message(
                 session.secondCall() ? "convened.second" : "convened.first",
                 words.name(session.convenedBy()),
                 words.day(session.convenedAt()),
                 words.moment(session.planned()));
         return new Part(
                 2,
-                type == null ? words.say("session") : words.constant(type),
+                type == null ? words.message("session") : words.constant(type),
                 List.of(
-                        words.fact("date", words.say("from-to", words.day(began), words.hour(began), endTime())),
-                        words.fact("place", words.say("place." + mode(), Wording.line(session.place()))),
+                        words.fact("date", words.message("from-to", words.day(began), words.hour(began), endTime())),
+                        words.fact("place", words.message("place." + mode(), MinutesFormatter.line(session.place()))),
                         words.fact(
-                                "convened", startedEarly() ? convened + " " + words.say("convened.early") : convened),
-                        words.fact("notice", Wording.sentence(sources.own().notice(session.notice(), words.locale())))),
+                                "convened", startedEarly() ? convened + " " + words.message("convened.early") : convened),
+                        words.fact("notice", MinutesFormatter.sentence(sources.own().notice(session.notice(), words.locale())))),
                 List.of(),
                 null);
     }
@@ -76,7 +76,7 @@ final class SessionMinutes {
     /** A session is mixed if somebody attended in another way than the invitation said. */
     private SessionMode mode() {
         boolean asConvened = session.seats().stream()
-                .flatMap(it -> it.sat().stream())
+                .flatMap(it -> it.attendancePeriods().stream())
                 .allMatch(it -> it.choice() == AttendanceChoice.SUBSTITUTE
                         || it.remote() == (session.mode() == SessionMode.REMOTE));
         return asConvened ? session.mode() : SessionMode.MIXED;
@@ -90,27 +90,27 @@ final class SessionMinutes {
     private String endTime() {
         return words.day(began).equals(words.day(ended))
                 ? words.hour(ended)
-                : words.say("hour-of-day", words.hour(ended), words.day(ended));
+                : words.message("hour-of-day", words.hour(ended), words.day(ended));
     }
 
     private Part agenda() {
         List<String> lines = new ArrayList<>();
-        lines.add(words.say(session.formalities().agendaApproved() ? "agenda.approved" : "agenda.listed"));
+        lines.add(words.message(session.formalities().agendaApproved() ? "agenda.approved" : "agenda.listed"));
         session.agenda()
-                .forEach(it -> lines.add(words.say("agenda.entry", number(it.number()), sources.title(it, words))));
+                .forEach(it -> lines.add(words.message("agenda.entry", number(it.number()), sources.title(it, words))));
         return words.section("agenda", lines);
     }
 
     private Part statements() {
         List<String> lines = session.remarks().stream().map(this::statement).toList();
-        return words.section("remarks", lines.isEmpty() ? List.of(words.say("remarks.none")) : lines);
+        return words.section("remarks", lines.isEmpty() ? List.of(words.message("remarks.none")) : lines);
     }
 
     private String statement(SessionRemark remark) {
-        return words.say(
+        return words.message(
                 remark.speaker().equals(remark.by()) ? "statement" : "statement.typed",
                 words.name(remark.speaker()),
-                Wording.sentence(sources.own().remark(remark, words::name, words.locale())),
+                MinutesFormatter.sentence(sources.own().remark(remark, words::name, words.locale())),
                 words.name(remark.by()));
     }
 
@@ -118,6 +118,6 @@ final class SessionMinutes {
         boolean complete = session.agenda().stream().allMatch(it -> it.status() == AgendaStatus.DECIDED);
         return words.section(
                 "end",
-                List.of(words.say(complete ? "end.complete" : "end.incomplete", words.hour(ended), words.day(ended))));
+                List.of(words.message(complete ? "end.complete" : "end.incomplete", words.hour(ended), words.day(ended))));
     }
 }

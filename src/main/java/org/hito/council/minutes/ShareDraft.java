@@ -30,12 +30,12 @@ import org.springframework.core.annotation.Order;
         notice = "council.draft.shared",
         back = "/minutes/{id}/draft",
         errors = CommandRoute.Errors.ALL)
-public class ShareDraft implements InputCommand<MinutesContext, SentSharing, DraftId> {
+public class ShareDraft implements InputCommand<MinutesContext, CommentPeriodRequest, DraftId> {
 
-    private final DraftDesk desk;
+    private final MinutesDraftService desk;
     private final CommentTable table;
     private final DraftReaders readers;
-    private final DraftTrail trail;
+    private final DraftAuditWriter auditLog;
     private final Notices notices;
     private final ApplicationEventPublisher events;
     private final CommunityCalendar calendar;
@@ -43,10 +43,10 @@ public class ShareDraft implements InputCommand<MinutesContext, SentSharing, Dra
     private final Clock clock;
 
     ShareDraft(
-            DraftDesk desk,
+            MinutesDraftService desk,
             CommentTable table,
             DraftReaders readers,
-            DraftTrail trail,
+            DraftAuditWriter auditLog,
             Notices notices,
             ApplicationEventPublisher events,
             CommunityCalendar calendar,
@@ -55,7 +55,7 @@ public class ShareDraft implements InputCommand<MinutesContext, SentSharing, Dra
         this.desk = desk;
         this.table = table;
         this.readers = readers;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.notices = notices;
         this.events = events;
         this.calendar = calendar;
@@ -74,13 +74,13 @@ public class ShareDraft implements InputCommand<MinutesContext, SentSharing, Dra
     }
 
     @Override
-    public DraftId execute(MinutesContext context, SentSharing input, InputCheck check) {
+    public DraftId execute(MinutesContext context, CommentPeriodRequest input, InputCheck check) {
         LocalDate until = check.day("until", input.until());
         check.validate();
         Minutes minutes = context.minutes();
         UUID id = minutes.id();
-        table.share(new Sharing(id, until, currentActor.person(), clock.instant()));
-        trail.shared(minutes, until);
+        table.share(new CommentPeriod(id, until, currentActor.person(), clock.instant()));
+        auditLog.shared(minutes, until);
         List<String> keys = readers.of(minutes).stream()
                 .filter(it -> !it.equals(currentActor.person()))
                 .map(it -> Notices.key("owner", it))

@@ -39,14 +39,14 @@ import org.springframework.transaction.support.TransactionTemplate;
         may = "sign",
         customPage = true,
         transactional = false)
-public class SignMinutes implements InputCommand<MinutesContext, SentSignature, None>, SubjectLoader<MinutesContext> {
+public class SignMinutes implements InputCommand<MinutesContext, MinutesSignatureRequest, None>, SubjectLoader<MinutesContext> {
 
     private static final int MAX_PASSWORD = 200;
     private static final int MAX_STATEMENT = 500;
     private static final Pattern NO_WORDS = Pattern.compile("(?i)true|false|on|\\P{L}+");
 
     private final MinutesTable table;
-    private final MinutesTrail trail;
+    private final MinutesAuditWriter auditLog;
     private final CloseMinutes close;
     private final FreshPassword password;
     private final TransactionTemplate transaction;
@@ -58,7 +58,7 @@ public class SignMinutes implements InputCommand<MinutesContext, SentSignature, 
 
     SignMinutes(
             MinutesTable table,
-            MinutesTrail trail,
+            MinutesAuditWriter auditLog,
             CloseMinutes close,
             FreshPassword password,
             TransactionTemplate transaction,
@@ -68,7 +68,7 @@ public class SignMinutes implements InputCommand<MinutesContext, SentSignature, 
             IdentityChecks checks,
             MessageSource texts) {
         this.table = table;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.close = close;
         this.password = password;
         this.transaction = transaction;
@@ -100,12 +100,12 @@ public class SignMinutes implements InputCommand<MinutesContext, SentSignature, 
     public Permission precondition(MinutesContext context) {
         return context.statusIs(MinutesStatus.APPROVED)
                 .unless(
-                        context.standing().awaited(context.minutes()).isEmpty(),
+                        context.standing().unsignedRole(context.minutes()).isEmpty(),
                         () -> StateMoved.slip("problem.minutes-signed-already"));
     }
 
     @Override
-    public None execute(MinutesContext context, SentSignature input, InputCheck check) {
+    public None execute(MinutesContext context, MinutesSignatureRequest input, InputCheck check) {
         Optional<IdentityCheck> passed = checks.passedFor(page(context));
         boolean byPassword = passed.isEmpty() && password.exists();
         String typed = byPassword ? check.verbatim("password", input.password(), MAX_PASSWORD) : "";
@@ -128,7 +128,7 @@ public class SignMinutes implements InputCommand<MinutesContext, SentSignature, 
 
     private IdentityCheck checkPassword(MinutesContext context, String typed) {
         if (!password.isOfActing(typed)) {
-            transaction.executeWithoutResult(status -> trail.wrongPassword(context.minutes()));
+            transaction.executeWithoutResult(status -> auditLog.wrongPassword(context.minutes()));
             throw password.wrong();
         }
         return IdentityCheck.PASSWORD;
@@ -138,11 +138,11 @@ public class SignMinutes implements InputCommand<MinutesContext, SentSignature, 
         permission(context).and(precondition(context)).require();
         Minutes minutes = context.minutes();
         UUID id = minutes.id();
-        SignsAs as = context.standing().awaited(minutes).orElseThrow();
+        SignsAs as = context.standing().unsignedRole(minutes).orElseThrow();
         Minutes.Signature signature =
                 new Minutes.Signature(as, currentActor.person(), statement, clock.instant(), identity);
         table.sign(id, signature);
-        trail.signed(minutes, signature);
+        auditLog.signed(minutes, signature);
         if (minutes.signatures().size() + 1 == SignsAs.values().length) {
             close.execute(id);
         }

@@ -9,11 +9,11 @@ import org.hito.council.session.Session;
 /** Writes the minutes of a written vote in one language. */
 final class VoteMinutes {
 
-    private final SessionSources sources;
+    private final MinutesSources sources;
     private final Session asked;
-    private final Wording words;
+    private final MinutesFormatter words;
 
-    VoteMinutes(SessionSources sources, Wording words) {
+    VoteMinutes(MinutesSources sources, MinutesFormatter words) {
         this.sources = sources;
         this.asked = sources.session();
         this.words = words;
@@ -24,7 +24,7 @@ final class VoteMinutes {
         List<Part> parts = new ArrayList<>();
         parts.add(new Part(
                 2,
-                words.say("written"),
+                words.message("written"),
                 List.of(
                         words.fact("opened", words.moment(asked.planned())),
                         words.fact("closed", words.moment(Objects.requireNonNull(asked.ended()))),
@@ -34,11 +34,11 @@ final class VoteMinutes {
                 null));
         parts.addAll(new PointMinutes(sources, asked.point(1), words).write());
         parts.add(FollowUpSection.ofConditions(sources, words));
-        parts.add(words.section("end", List.of(words.say("written.end", SessionMinutes.number(number)))));
+        parts.add(words.section("end", List.of(words.message("written.end", SessionMinutes.number(number)))));
         VotingLog log = new VotingLog(sources, words);
         parts.add(log.listing());
         return new MinutesText(
-                words.say("title", SessionMinutes.number(number)),
+                words.message("title", SessionMinutes.number(number)),
                 sources.body().nameAt(asked.ended()),
                 parts,
                 log.write());

@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.hito.council.minutes.SessionSources.Step;
+import org.hito.council.minutes.MinutesSources.Step;
 import org.hito.council.round.Ballot;
 import org.hito.council.round.Ballot.Way;
 import org.hito.council.round.Condition;
@@ -22,12 +22,12 @@ import org.hito.council.rule.Vote;
 /** Writes what individual members did in a vote. It repeats no count, and never links a secret ballot to a person. */
 final class VoteStatements {
 
-    private final SessionSources sources;
+    private final MinutesSources sources;
     private final Round round;
     private final Voters voters;
-    private final Wording words;
+    private final MinutesFormatter words;
 
-    VoteStatements(SessionSources sources, Round round, Wording words) {
+    VoteStatements(MinutesSources sources, Round round, MinutesFormatter words) {
         this.sources = sources;
         this.round = round;
         this.voters = new Voters(sources, round, words);
@@ -83,10 +83,10 @@ final class VoteStatements {
 
     private Stream<String> seatChange(RollSeat seat) {
         if (seat.vacated()) {
-            return Stream.of(words.say("seat.vacated", seat.institution()));
+            return Stream.of(words.message("seat.vacated", seat.institution()));
         }
         return Stream.ofNullable(seat.predecessor())
-                .map(it -> words.say("seat.replaced", seat.institution(), words.name(it), words.name(seat.holder())));
+                .map(it -> words.message("seat.replaced", seat.institution(), words.name(it), words.name(seat.holder())));
     }
 
     private Stream<String> conflicts(RollSeat seat) {
@@ -97,15 +97,15 @@ final class VoteStatements {
 
     private String recusal(RollSeat seat, RollSeat.Recusal recusal) {
         List<String> sentences = new ArrayList<>();
-        sentences.add(words.say("recused." + recusal.kind(), voters.name(seat), seat.institution()));
+        sentences.add(words.message("recused." + recusal.kind(), voters.name(seat), seat.institution()));
         if (recusal.grounds() != null
                 && seat.claims().stream().noneMatch(it -> it.grounds().equals(recusal.grounds()))) {
-            sentences.add(words.say("grounds", words.quote(recusal.grounds())));
+            sentences.add(words.message("grounds", words.quote(recusal.grounds())));
         }
         voters.attendingSubstitute(seat)
-                .ifPresent(it -> sentences.add(words.say("recused.substitute", words.name(it))));
+                .ifPresent(it -> sentences.add(words.message("recused.substitute", words.name(it))));
         if (seat.hasCast()) {
-            sentences.add(words.say("recusal.withdrawn"));
+            sentences.add(words.message("recusal.withdrawn"));
         }
         return String.join(" ", sentences);
     }
@@ -113,19 +113,19 @@ final class VoteStatements {
     private String claim(RollSeat seat, RecusalClaim claim) {
         RecusalClaim.Ruling ruling = claim.ruling();
         String result = ruling == null
-                ? words.say("claim.pending")
-                : words.say(
+                ? words.message("claim.pending")
+                : words.message(
                         ruling.upheld() ? "claim.upheld" : "claim.dismissed",
                         words.name(ruling.by()),
-                        Wording.sentence(ruling.reasons()));
-        return words.say("claim", words.name(claim.claimedBy()), seat.institution(), Wording.sentence(claim.grounds()))
+                        MinutesFormatter.sentence(ruling.reasons()));
+        return words.message("claim", words.name(claim.claimedBy()), seat.institution(), MinutesFormatter.sentence(claim.grounds()))
                 + " " + result;
     }
 
     private Stream<String> objections() {
         Stream<String> toConsent = sources.steps().getOrDefault(round.id(), List.of()).stream()
                 .filter(Step::objects)
-                .map(it -> words.say(
+                .map(it -> words.message(
                         "objected", words.hour(it.at()), words.name(it.by()), Objects.toString(it.institution(), "")));
         Stream<String> toHands = sources.session().agenda().stream()
                 .filter(it -> round.id().equals(it.round()))
@@ -134,7 +134,7 @@ final class VoteStatements {
                 .flatMap(hand -> named(
                         "objected.hand",
                         it -> it.seat().equals(hand.seat()),
-                        Wording.sentence(Objects.requireNonNull(hand.objection()))));
+                        MinutesFormatter.sentence(Objects.requireNonNull(hand.objection()))));
         return Stream.concat(toConsent, toHands);
     }
 
@@ -157,7 +157,7 @@ final class VoteStatements {
             return Stream.ofNullable(round.secretVotes())
                     .flatMap(List::stream)
                     .flatMap(it -> it.conditions().stream())
-                    .map(it -> words.say("proposed.secret", describe(it)))
+                    .map(it -> words.message("proposed.secret", describe(it)))
                     .distinct()
                     .sorted();
         }
@@ -169,7 +169,7 @@ final class VoteStatements {
     }
 
     private String describe(Condition condition) {
-        return words.say("proposed.condition", Wording.sentence(condition.text()), words.day(condition.due()));
+        return words.message("proposed.condition", MinutesFormatter.sentence(condition.text()), words.day(condition.due()));
     }
 
     private Stream<Ballot> ballots() {
@@ -185,8 +185,8 @@ final class VoteStatements {
         List<String> names = round.roll().stream()
                 .filter(seats)
                 .map(it ->
-                        sources.phoned(round, it).isPresent() ? words.say("phoned", voters.name(it)) : voters.name(it))
+                        sources.phoned(round, it).isPresent() ? words.message("phoned", voters.name(it)) : voters.name(it))
                 .toList();
-        return names.isEmpty() ? Stream.empty() : Stream.of(words.say(key, names.size(), words.list(names), detail));
+        return names.isEmpty() ? Stream.empty() : Stream.of(words.message(key, names.size(), words.list(names), detail));
     }
 }

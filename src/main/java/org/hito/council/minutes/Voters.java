@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.UUID;
 import org.hito.council.round.RollSeat;
 import org.hito.council.round.Round;
-import org.hito.council.session.Stay;
+import org.hito.council.session.AttendancePeriod;
 
 /** Determines whom the minutes name for each seat of a vote. */
-record Voters(SessionSources sources, Round round, Wording words) {
+record Voters(MinutesSources sources, Round round, MinutesFormatter words) {
 
     /** Why a seat has no counted ballot. */
     enum Missing {
@@ -30,7 +30,7 @@ record Voters(SessionSources sources, Round round, Wording words) {
                 : Optional.ofNullable(seat.voter()).or(() -> attendee(seat)).orElse(seat.holder());
         return Objects.equals(person, seat.holder())
                 ? words.name(person)
-                : words.say("substitute", words.name(person), words.name(seat.holder()));
+                : words.message("substitute", words.name(person), words.name(seat.holder()));
     }
 
     Missing missing(RollSeat seat) {
@@ -56,9 +56,9 @@ record Voters(SessionSources sources, Round round, Wording words) {
     private Optional<UUID> attendee(RollSeat seat) {
         Instant opened = round.openedAt();
         Instant closed = Objects.requireNonNullElse(round.end().at(), opened);
-        List<Stay> stays = sources.session().seats().stream()
+        List<AttendancePeriod> stays = sources.session().seats().stream()
                 .filter(it -> it.seat().equals(seat.seat()))
-                .flatMap(it -> it.sat().stream())
+                .flatMap(it -> it.attendancePeriods().stream())
                 .filter(it -> seat.isOf(it.person()) && it.overlaps(opened, closed))
                 .toList();
         // A stay that only touches the opening or the close counts if the roll confirms it.
@@ -66,6 +66,6 @@ record Voters(SessionSources sources, Round round, Wording words) {
                 .filter(it -> it.from().isBefore(closed) && !opened.equals(it.until()))
                 .reduce((first, last) -> last)
                 .or(() -> stays.stream().filter(it -> seat.attending()).reduce((first, last) -> last))
-                .map(Stay::person);
+                .map(AttendancePeriod::person);
     }
 }

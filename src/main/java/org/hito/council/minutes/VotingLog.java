@@ -13,12 +13,12 @@ import org.hito.council.session.AgendaPoint;
 import org.hito.council.session.AgendaStatus;
 
 /** Writes the annex of the minutes: each vote seat by seat and step by step, and the rules that applied. */
-record VotingLog(SessionSources sources, Wording words) {
+record VotingLog(MinutesSources sources, MinutesFormatter words) {
 
     /** The list of annexes in the minutes. */
     Part listing() {
         return words.section(
-                "annexes", List.of(words.say(sources.rounds().isEmpty() ? "annexes.none" : "annexes.log")));
+                "annexes", List.of(words.message(sources.rounds().isEmpty() ? "annexes.none" : "annexes.log")));
     }
 
     List<Part> write() {
@@ -34,7 +34,7 @@ record VotingLog(SessionSources sources, Wording words) {
         List<Part> parts = new ArrayList<>();
         parts.add(new Part(
                 2,
-                words.say("annex.point", SessionMinutes.number(point.number()), sources.title(point, words)),
+                words.message("annex.point", SessionMinutes.number(point.number()), sources.title(point, words)),
                 facts(round),
                 List.of(),
                 null));
@@ -58,11 +58,11 @@ record VotingLog(SessionSources sources, Wording words) {
         List<Fact> facts = new ArrayList<>();
         facts.add(words.fact(
                 "round",
-                words.say(
+                words.message(
                         "round.rule",
                         SessionMinutes.number(round.number()),
                         SessionMinutes.number(round.ruleVersion()))));
-        facts.add(words.fact("call", words.say(round.isSecondCall() ? "call.second" : "call.first")));
+        facts.add(words.fact("call", words.message(round.isSecondCall() ? "call.second" : "call.first")));
         facts.add(words.fact("opened", time(round.openedAt())));
         if (round.end().at() != null) {
             facts.add(words.fact("closed", time(round.end().at())));
@@ -71,7 +71,7 @@ record VotingLog(SessionSources sources, Wording words) {
         if (by != null && round.end().outcome() != null) {
             facts.add(words.fact(
                     "ended-by",
-                    round.secret() && by == EndedBy.SETTLED ? words.say("secret.all-voted") : words.constant(by)));
+                    round.secret() && by == EndedBy.SETTLED ? words.message("secret.all-voted") : words.constant(by)));
         }
         return facts;
     }
@@ -79,19 +79,19 @@ record VotingLog(SessionSources sources, Wording words) {
     private Optional<Part> steps(Round round) {
         List<List<String>> rows = sources.steps().getOrDefault(round.id(), List.of()).stream()
                 .map(it -> List.of(
-                        words.say("step." + it.what(), time(it.at()), Objects.toString(it.institution(), "")),
+                        words.message("step." + it.what(), time(it.at()), Objects.toString(it.institution(), "")),
                         String.join(" ", words.reasons(it.possible()))))
                 .toList();
         return rows.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
-                        new Part(3, words.say("steps"), List.of(), List.of(), words.table(rows, "moment", "possible")));
+                        new Part(3, words.message("steps"), List.of(), List.of(), words.table(rows, "moment", "possible")));
     }
 
     private Part rule(Round round) {
         return new Part(
                 2,
-                words.say("rule", SessionMinutes.number(round.ruleVersion())),
+                words.message("rule", SessionMinutes.number(round.ruleVersion())),
                 List.of(),
                 words.reasons(round.rule().inWords()),
                 null);

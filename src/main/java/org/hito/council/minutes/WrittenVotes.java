@@ -61,7 +61,7 @@ public class WrittenVotes {
                 .list());
     }
 
-    boolean told(UUID round) {
+    boolean hasMinutes(UUID round) {
         return jdbc.sql("SELECT EXISTS (SELECT 1 FROM council_minutes WHERE round = ?)")
                 .param(round)
                 .query(Boolean.class)
@@ -69,7 +69,7 @@ public class WrittenVotes {
     }
 
     /** Whether the person is the secretary of the initiative that was voted on. */
-    boolean keeps(Round round, UUID person) {
+    boolean servesAsSecretary(Round round, UUID person) {
         return ofInitiative(round).anyMatch(person::equals);
     }
 

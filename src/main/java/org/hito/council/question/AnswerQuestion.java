@@ -30,9 +30,9 @@ import org.hito.platform.StateMoved;
         may = "answer",
         notice = "council.question.answered")
 public class AnswerQuestion
-        implements InputCommand<QuestionContext, SentText, QuestionContext>,
+        implements InputCommand<QuestionContext, QuestionTextRequest, QuestionContext>,
                 SubjectLoader<QuestionContext>,
-                ApiView<QuestionContext, List<QuestionsOfItem.Asked>> {
+                ApiView<QuestionContext, List<QuestionsOfItem.AskedQuestion>> {
 
     private final QuestionTable table;
     private final RoundAccess access;
@@ -88,7 +88,7 @@ public class AnswerQuestion
     }
 
     @Override
-    public QuestionContext execute(QuestionContext context, SentText input, InputCheck check) {
+    public QuestionContext execute(QuestionContext context, QuestionTextRequest input, InputCheck check) {
         String answer = input.validate(check);
         Instant now = clock.instant();
         table.answer(context.question().id(), currentActor.person(), now, answer);
@@ -99,7 +99,7 @@ public class AnswerQuestion
     }
 
     @Override
-    public List<QuestionsOfItem.Asked> view(QuestionContext context) {
+    public List<QuestionsOfItem.AskedQuestion> view(QuestionContext context) {
         return questions.of(context.round());
     }
 }

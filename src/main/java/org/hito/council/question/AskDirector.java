@@ -12,7 +12,7 @@ import org.hito.command.InputCommand;
 import org.hito.command.None;
 import org.hito.council.item.Item;
 import org.hito.council.round.RoundContext;
-import org.hito.council.round.RoundStanding;
+import org.hito.council.round.RoundPermissions;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 
@@ -26,7 +26,7 @@ import org.hito.platform.StateMoved;
         may = "ask",
         notice = "council.question.asked")
 public class AskDirector
-        implements InputCommand<RoundContext, SentText, None>, ApiView<RoundContext, List<QuestionsOfItem.Asked>> {
+        implements InputCommand<RoundContext, QuestionTextRequest, None>, ApiView<RoundContext, List<QuestionsOfItem.AskedQuestion>> {
 
     private final QuestionTable table;
     private final AuditLog auditLog;
@@ -50,9 +50,9 @@ public class AskDirector
     }
 
     @Override
-    public None execute(RoundContext context, SentText input, InputCheck check) {
+    public None execute(RoundContext context, QuestionTextRequest input, InputCheck check) {
         String text = input.validate(check);
-        RoundStanding reader = context.reader();
+        RoundPermissions reader = context.reader();
         Item item = context.round().item();
         MemberQuestion question =
                 new MemberQuestion(UUID.randomUUID(), item.id(), reader.person(), reader.now(), text, null, null, null);
@@ -64,7 +64,7 @@ public class AskDirector
     }
 
     @Override
-    public List<QuestionsOfItem.Asked> view(RoundContext context) {
+    public List<QuestionsOfItem.AskedQuestion> view(RoundContext context) {
         return questions.of(context.round().id());
     }
 

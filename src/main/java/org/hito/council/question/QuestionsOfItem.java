@@ -30,7 +30,7 @@ public class QuestionsOfItem {
      * @param may contains "answer" if the user may answer
      */
     @Schema(name = "Asked")
-    public record Asked(
+    public record AskedQuestion(
             UUID id,
             String askedBy,
             Instant askedAt,
@@ -53,10 +53,10 @@ public class QuestionsOfItem {
     }
 
     /** Returns an empty list if the user may not read the matter's documents. */
-    public List<Asked> of(UUID round) {
+    public List<AskedQuestion> of(UUID round) {
         Round seen = access.visible(round);
         Item item = seen.item();
-        if (!access.papersOpen(item.id())) {
+        if (!access.mayReadDocuments(item.id())) {
             return List.of();
         }
         List<MemberQuestion> questions = table.of(item.id());
@@ -64,7 +64,7 @@ public class QuestionsOfItem {
                 .flatMap(it -> Stream.concat(Stream.of(it.askedBy()), Stream.ofNullable(it.answeredBy())))
                 .collect(Collectors.toSet()));
         return questions.stream()
-                .map(it -> new Asked(
+                .map(it -> new AskedQuestion(
                         it.id(),
                         name(it.askedBy(), names),
                         it.askedAt(),

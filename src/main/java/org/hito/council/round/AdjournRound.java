@@ -23,14 +23,14 @@ import org.springframework.context.ApplicationEventPublisher;
 public class AdjournRound implements InputCommand<RoundContext, ReasonAndDateRequest, None> {
 
     private final RoundWriter writer;
-    private final RoundToken token;
-    private final CouncilTrail trail;
+    private final RoundProcess token;
+    private final CouncilAuditWriter auditLog;
     private final ApplicationEventPublisher events;
 
-    AdjournRound(RoundWriter writer, RoundToken token, CouncilTrail trail, ApplicationEventPublisher events) {
+    AdjournRound(RoundWriter writer, RoundProcess token, CouncilAuditWriter auditLog, ApplicationEventPublisher events) {
         this.writer = writer;
         this.token = token;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.events = events;
     }
 
@@ -53,7 +53,7 @@ public class AdjournRound implements InputCommand<RoundContext, ReasonAndDateReq
         Round round = context.round();
         round.adjourn(grounds, until, context.reader().now());
         writer.end(round);
-        trail.adjourned(round, null);
+        auditLog.adjourned(round, null);
         Item item = round.item();
         events.publishEvent(new RoundAdjourned(round.id(), item.id(), item.initiative(), item.phase(), until));
         token.roundClosed(item.id());

@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.council.body.Bodies;
 import org.hito.council.item.Item;
-import org.hito.council.item.Paper;
-import org.hito.council.rule.Tie;
+import org.hito.council.item.ItemDocument;
+import org.hito.council.rule.TieBreak;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.Rows;
 import org.hito.platform.StateMoved;
@@ -55,11 +55,11 @@ public class AgendaItems {
     private final RoundTable rounds;
     private final RoundWriter writer;
     private final RoundAccess access;
-    private final RoundToken token;
-    private final PutOffVotes putOff;
+    private final RoundProcess token;
+    private final PostponedVotes putOff;
     private final Initiatives initiatives;
     private final Bodies bodies;
-    private final CouncilTrail trail;
+    private final CouncilAuditWriter auditLog;
     private final ApplicationEventPublisher events;
     private final Clock clock;
 
@@ -68,11 +68,11 @@ public class AgendaItems {
             RoundTable rounds,
             RoundWriter writer,
             RoundAccess access,
-            RoundToken token,
-            PutOffVotes putOff,
+            RoundProcess token,
+            PostponedVotes putOff,
             Initiatives initiatives,
             Bodies bodies,
-            CouncilTrail trail,
+            CouncilAuditWriter auditLog,
             ApplicationEventPublisher events,
             Clock clock) {
         this.jdbc = jdbc;
@@ -83,7 +83,7 @@ public class AgendaItems {
         this.putOff = putOff;
         this.initiatives = initiatives;
         this.bodies = bodies;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.events = events;
         this.clock = clock;
     }
@@ -134,7 +134,7 @@ public class AgendaItems {
     }
 
     /** Sets whether the matter is voted on in secret from its next round on. */
-    public void inSecret(UUID id, boolean secret) {
+    public void changeSecrecy(UUID id, boolean secret) {
         Item item = rounds.item(id).orElseThrow();
         if (item.secret() == secret) {
             return;
@@ -142,13 +142,13 @@ public class AgendaItems {
         if (secret && !bodies.get(item.body()).rule().secretBallot()) {
             throw new StateMoved("problem.secret-not-allowed");
         }
-        if (secret && item.choice() != null && item.choice().tie() == Tie.CHAIR) {
+        if (secret && item.choice() != null && item.choice().tie() == TieBreak.CHAIR) {
             throw new StateMoved("problem.secret-tie");
         }
         jdbc.sql("UPDATE council_item SET secret = ? WHERE id = ?")
                 .params(secret, id)
                 .update();
-        trail.madeSecret(item, secret);
+        auditLog.madeSecret(item, secret);
     }
 
     /**
@@ -156,7 +156,7 @@ public class AgendaItems {
      *
      * @param waits whether it is still to be presented, and so carries over if a session does not reach it
      */
-    public void hear(UUID item, boolean waits) {
+    public void markInformational(UUID item, boolean waits) {
         jdbc.sql("UPDATE council_item SET hearing = ? WHERE id = ?")
                 .params(waits ? "AHEAD" : "DONE", item)
                 .update();
@@ -172,13 +172,13 @@ public class AgendaItems {
     }
 
     /** Records that a session has noted an information-only matter. */
-    public void wasHeard(UUID item) {
-        hear(item, false);
+    public void markNoted(UUID item) {
+        markInformational(item, false);
     }
 
     /** Returns those of the matters that are information only. */
     @Transactional(propagation = Propagation.SUPPORTS)
-    public Set<UUID> heard(Collection<UUID> items) {
+    public Set<UUID> informational(Collection<UUID> items) {
         return Set.copyOf(jdbc.sql("SELECT id FROM council_item WHERE hearing IS NOT NULL AND id = ANY (?)")
                 .param(items.toArray(UUID[]::new))
                 .query(UUID.class)
@@ -186,14 +186,14 @@ public class AgendaItems {
     }
 
     /** Adds a document to those that members read for the matter. */
-    public void addPaper(UUID item, Paper paper) {
+    public void addDocument(UUID item, ItemDocument itemDocument) {
         jdbc.sql(
                         "UPDATE council_item SET papers = (papers::jsonb || jsonb_build_object('name', ?, 'href', ?, 'sha256', ?))::text WHERE id = ?")
-                .params(paper.name(), paper.href(), paper.sha256(), item)
+                .params(itemDocument.name(), itemDocument.href(), itemDocument.sha256(), item)
                 .update();
     }
 
-    public void removePaper(UUID item, String href) {
+    public void removeDocument(UUID item, String href) {
         jdbc.sql(
                         """
                         UPDATE council_item SET papers = (SELECT coalesce(jsonb_agg(p ORDER BY n), '[]')::text
@@ -214,11 +214,11 @@ public class AgendaItems {
     }
 
     /** Ends the written votes on these matters and postpones them to the session, which {@code grounds} names. */
-    public void putOff(Collection<UUID> items, UUID to, String grounds) {
+    public void postpone(Collection<UUID> items, UUID to, String grounds) {
         Instant now = clock.instant();
         for (Round round : locked(items)) {
             Item item = round.item();
-            access.mustBeAtWork(item);
+            access.requireActiveInitiative(item);
             if (round.held()) {
                 round.holdForSession();
                 writer.end(round);
@@ -227,7 +227,7 @@ public class AgendaItems {
                 round.adjourn(grounds, null, now);
                 writer.end(round);
                 putOff.add(round, to);
-                trail.adjourned(round, to);
+                auditLog.adjourned(round, to);
                 events.publishEvent(new RoundAdjourned(round.id(), item.id(), item.initiative(), item.phase(), null));
                 token.roundClosed(item.id());
             } else {
@@ -237,12 +237,12 @@ public class AgendaItems {
     }
 
     /** Updates the reason of the postponed votes after their session was rescheduled. */
-    public void putOffAnew(UUID to, String grounds) {
-        putOff.retell(to, grounds);
+    public void updatePostponementReason(UUID to, String grounds) {
+        putOff.updateReason(to, grounds);
     }
 
     /** Resumes the written votes that were postponed to a session that does not take place. Opens no other votes. */
-    public void goOnWithout(UUID session, Collection<UUID> items) {
+    public void resumePostponed(UUID session, Collection<UUID> items) {
         toWrittenVote(putOff.to(session, items));
     }
 
@@ -263,7 +263,7 @@ public class AgendaItems {
             if (last.isEmpty()) {
                 token.begin(id, initiative);
             } else if (last.get().held()) {
-                putOff.goOn(last.get());
+                putOff.resume(last.get());
             }
         }
     }

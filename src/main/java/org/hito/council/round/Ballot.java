@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.hito.council.round.CastBallot.Said;
+import org.hito.council.round.CastBallot.BallotContent;
 import org.hito.council.rule.Vote;
 import org.jspecify.annotations.Nullable;
 
@@ -28,17 +28,17 @@ public record Ballot(
         @Nullable Instant changedAt,
         @Nullable Instant withdrawnAt) {
 
-    Said said() {
-        return new Said(vote, grounds, conditions, chosen);
+    BallotContent content() {
+        return new BallotContent(vote, grounds, conditions, chosen);
     }
 
-    boolean says(Said other) {
-        return said().equals(other);
+    boolean hasContent(BallotContent other) {
+        return content().equals(other);
     }
 
     /** Whether the new ballot has the same content and, if known, was cast in the same way. */
-    boolean repeats(Said other, Way how) {
-        return says(other) && (way == null || way == how);
+    boolean repeats(BallotContent other, Way how) {
+        return hasContent(other) && (way == null || way == how);
     }
 
     Ballot withdrawn(Instant at) {
@@ -64,13 +64,13 @@ public record Ballot(
      * @param votes in random order, without reasons
      * @param grounds the reasons, in alphabetical order
      */
-    record InSecret(List<Said> votes, List<String> grounds) {
+    record SecretVotes(List<BallotContent> votes, List<String> grounds) {
 
         /** @param apart reasons that were already stored separately, or null */
-        static InSecret of(List<Said> votes, @Nullable List<String> apart) {
-            return new InSecret(
+        static SecretVotes of(List<BallotContent> votes, @Nullable List<String> apart) {
+            return new SecretVotes(
                     votes.stream()
-                            .map(it -> new Said(it.vote(), null, it.conditions(), it.chosen()))
+                            .map(it -> new BallotContent(it.vote(), null, it.conditions(), it.chosen()))
                             .toList(),
                     Stream.concat(
                                     Stream.ofNullable(apart).flatMap(List::stream),

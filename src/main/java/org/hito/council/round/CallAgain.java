@@ -14,16 +14,16 @@ import org.springframework.transaction.annotation.Transactional;
 public class CallAgain {
 
     private final RoundTable rounds;
-    private final CouncilTrail trail;
+    private final CouncilAuditWriter auditLog;
 
-    CallAgain(RoundTable rounds, CouncilTrail trail) {
+    CallAgain(RoundTable rounds, CouncilAuditWriter auditLog) {
         this.rounds = rounds;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     @Transactional(propagation = Propagation.MANDATORY)
     public void execute(UUID item, String situation, String grounds) {
         Round round = rounds.lockLast(item).orElseThrow(() -> new NotFound("problem.round-not-found"));
-        trail.calledAgain(round, situation, grounds);
+        auditLog.calledAgain(round, situation, grounds);
     }
 }

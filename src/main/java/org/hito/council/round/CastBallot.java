@@ -27,24 +27,24 @@ public class CastBallot {
     private final RoundWriter writer;
     private final EndRound endRound;
     private final Consent consent;
-    private final RoundToken token;
+    private final RoundProcess token;
     private final RoundAccess access;
-    private final AtSession session;
-    private final CouncilTrail trail;
+    private final SessionLookup session;
+    private final CouncilAuditWriter auditLog;
     private final ApplicationEventPublisher events;
-    private final RoundStandings standings;
+    private final RoundContextLoader standings;
 
     CastBallot(
             RoundTable rounds,
             RoundWriter writer,
             EndRound endRound,
             Consent consent,
-            RoundToken token,
+            RoundProcess token,
             RoundAccess access,
-            AtSession session,
-            CouncilTrail trail,
+            SessionLookup session,
+            CouncilAuditWriter auditLog,
             ApplicationEventPublisher events,
-            RoundStandings standings) {
+            RoundContextLoader standings) {
         this.rounds = rounds;
         this.writer = writer;
         this.endRound = endRound;
@@ -52,7 +52,7 @@ public class CastBallot {
         this.token = token;
         this.access = access;
         this.session = session;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.events = events;
         this.standings = standings;
     }
@@ -62,15 +62,15 @@ public class CastBallot {
      *
      * @param chosen numbers of the options, if the matter is a choice
      */
-    public record Said(Vote vote, @Nullable String grounds, List<Condition> conditions, List<Integer> chosen) {
+    public record BallotContent(Vote vote, @Nullable String grounds, List<Condition> conditions, List<Integer> chosen) {
 
-        public Said(Vote vote, @Nullable String grounds, List<Condition> conditions) {
+        public BallotContent(Vote vote, @Nullable String grounds, List<Condition> conditions) {
             this(vote, grounds, conditions, List.of());
         }
 
         /** A blank ballot counts for the quorum, as an abstention does. */
-        public static Said choosing(List<Integer> options) {
-            return new Said(
+        public static BallotContent choosing(List<Integer> options) {
+            return new BallotContent(
                     options.isEmpty() ? Vote.ABSTAIN : Vote.APPROVE,
                     null,
                     List.of(),
@@ -94,9 +94,9 @@ public class CastBallot {
     /** Whether the current user may vote now. At a session the user must also be present, which is checked last. */
     public Permission permission(RoundContext context) {
         Round round = context.round();
-        RoundStanding reader = context.reader();
+        RoundPermissions reader = context.reader();
         UUID person = reader.person();
-        Permission permission = reader.worked(round, round.takesBallotOf(person, reader.now()));
+        Permission permission = reader.whileInitiativeActive(round, round.votingPermission(person, reader.now()));
         return permission.unless(
                 permission.isGranted()
                         && round.call().inSession()
@@ -107,15 +107,15 @@ public class CastBallot {
 
     /** Locks the round, checks the permission and casts the ballot. */
     @Transactional
-    public void execute(UUID round, Said said) {
-        onRound(permitted(access.lock(round)), said);
+    public void execute(UUID round, BallotContent ballotContent) {
+        onRound(permitted(access.lock(round)), ballotContent);
     }
 
     /** The caller has locked the round and checked the permission. A first ballot also completes the seat's task. */
     @Transactional(propagation = Propagation.MANDATORY)
-    public void onRound(RoundContext context, Said said) {
+    public void onRound(RoundContext context, BallotContent ballotContent) {
         Round locked = context.round();
-        Round.Cast cast = cast(context, said);
+        Round.Cast cast = cast(context, ballotContent);
         if (cast.first()) {
             token.seatDone(locked.item().id(), cast.seat().seat());
         } else if (!locked.open()) {
@@ -125,8 +125,8 @@ public class CastBallot {
 
     /** Casts a ballot from a seat's task, which the caller completes. */
     @Transactional(propagation = Propagation.MANDATORY)
-    public void byTask(UUID item, Said said) {
-        cast(permitted(rounds.lockLast(item).orElseThrow(() -> new NotFound("problem.round-not-found"))), said);
+    public void byTask(UUID item, BallotContent ballotContent) {
+        cast(permitted(rounds.lockLast(item).orElseThrow(() -> new NotFound("problem.round-not-found"))), ballotContent);
     }
 
     private RoundContext permitted(Round locked) {
@@ -135,23 +135,23 @@ public class CastBallot {
         return context;
     }
 
-    private Round.Cast cast(RoundContext context, Said said) {
+    private Round.Cast cast(RoundContext context, BallotContent ballotContent) {
         Round round = context.round();
-        RoundStanding reader = context.reader();
-        Round.Cast cast = round.cast(reader.person(), said, Way.OWN, reader.now());
+        RoundPermissions reader = context.reader();
+        Round.Cast cast = round.cast(reader.person(), ballotContent, Way.OWN, reader.now());
         if (round.secret()) {
-            writer.putInSecret(round, cast.seat(), said, reader.now());
+            writer.putInSecret(round, cast.seat(), ballotContent, reader.now());
             if (cast.first()) {
-                trail.castInSecret(round, cast.seat(), reader.now());
-                told(round, cast.seat());
+                auditLog.castInSecret(round, cast.seat(), reader.now());
+                publishBallotCast(round, cast.seat());
             }
             endRound.closeIfSettled(round, reader.now());
         } else if (cast.changed()) {
             Ballot ballot = Objects.requireNonNull(cast.seat().ballot());
             writer.put(round, cast.seat(), ballot);
-            trail.cast(round, cast, ballot);
-            told(round, cast.seat());
-            if (round.consentUntil() != null && said.vote() != Vote.APPROVE) {
+            auditLog.cast(round, cast, ballot);
+            publishBallotCast(round, cast.seat());
+            if (round.consentUntil() != null && ballotContent.vote() != Vote.APPROVE) {
                 consent.refuse(round, cast.seat());
             }
             endRound.closeIfSettled(round, reader.now());
@@ -159,7 +159,7 @@ public class CastBallot {
         return cast;
     }
 
-    private void told(Round round, RollSeat seat) {
+    private void publishBallotCast(Round round, RollSeat seat) {
         Item item = round.item();
         events.publishEvent(new BallotCast(round.id(), item.id(), item.initiative(), seat.seat()));
     }

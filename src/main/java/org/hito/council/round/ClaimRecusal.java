@@ -13,11 +13,11 @@ import org.springframework.stereotype.Component;
 public class ClaimRecusal {
 
     private final RoundWriter writer;
-    private final CouncilTrail trail;
+    private final CouncilAuditWriter auditLog;
 
-    ClaimRecusal(RoundWriter writer, CouncilTrail trail) {
+    ClaimRecusal(RoundWriter writer, CouncilAuditWriter auditLog) {
         this.writer = writer;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     /** The seats about which the current user could make a claim. */
@@ -29,7 +29,7 @@ public class ClaimRecusal {
                 .collect(Collectors.toSet());
     }
 
-    private static Permission about(RollSeat seat, Round round, RoundStanding reader) {
+    private static Permission about(RollSeat seat, Round round, RoundPermissions reader) {
         return Permission.granted()
                 .unless(reader.person().equals(seat.holder()), () -> new StateMoved("problem.claim-on-own-seat"))
                 .unless(!seat.mayVote(), () -> new StateMoved("problem.seat-does-not-vote"))
@@ -37,14 +37,14 @@ public class ClaimRecusal {
                         seat.claims().stream().anyMatch(RecusalClaim::open),
                         () -> StateMoved.slip("problem.claim-pending"))
                 .unless(
-                        Rulers.on(new RoundContext(round, reader), seat, reader.person())
+                        RecusalArbiters.on(new RoundContext(round, reader), seat, reader.person())
                                 .isEmpty(),
                         () -> new StateMoved("problem.nobody-can-rule"));
     }
 
     void add(RoundContext context, UUID seatId, String grounds) {
         Round round = context.round();
-        RoundStanding reader = context.reader();
+        RoundPermissions reader = context.reader();
         RollSeat seat = round.roll().stream()
                 .filter(it -> it.seat().equals(seatId))
                 .findFirst()
@@ -53,6 +53,6 @@ public class ClaimRecusal {
         RecusalClaim claim = new RecusalClaim(UUID.randomUUID(), reader.person(), grounds, reader.now(), null);
         RollSeat claimed = round.put(seat.claimed(claim));
         writer.add(round, claimed, claim);
-        trail.claimed(round, claimed, claim);
+        auditLog.claimed(round, claimed, claim);
     }
 }

@@ -47,10 +47,10 @@ public class CloseRound implements InputCommand<RoundContext, ReasonRequest, Non
     private final RoundTable rounds;
     private final EndRound endRound;
     private final Consent consent;
-    private final RoundToken token;
+    private final RoundProcess token;
     private final Clock clock;
 
-    CloseRound(RoundTable rounds, EndRound endRound, Consent consent, RoundToken token, Clock clock) {
+    CloseRound(RoundTable rounds, EndRound endRound, Consent consent, RoundProcess token, Clock clock) {
         this.rounds = rounds;
         this.endRound = endRound;
         this.consent = consent;
@@ -91,7 +91,7 @@ public class CloseRound implements InputCommand<RoundContext, ReasonRequest, Non
         Round round = rounds.lockLast(item).orElseThrow(() -> new NotFound("problem.round-not-found"));
         if (round.open()) {
             Instant now = clock.instant();
-            EndedBy by = consent.given(round, now)
+            EndedBy by = consent.recordSilentBallots(round, now)
                     ? EndedBy.CONSENT
                     : round.tally().uncast() == 0 ? EndedBy.SETTLED : EndedBy.DEADLINE;
             endRound.close(round, by, null, now);

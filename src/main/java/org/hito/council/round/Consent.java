@@ -26,31 +26,31 @@ public class Consent {
     public static final Duration TIME = Duration.ofMinutes(2);
 
     private final RoundWriter writer;
-    private final RoundToken token;
-    private final CouncilTrail trail;
-    private final AtSession session;
+    private final RoundProcess token;
+    private final CouncilAuditWriter auditLog;
+    private final SessionLookup session;
     private final WorkingDays days;
 
-    Consent(RoundWriter writer, RoundToken token, CouncilTrail trail, AtSession session, WorkingDays days) {
+    Consent(RoundWriter writer, RoundProcess token, CouncilAuditWriter auditLog, SessionLookup session, WorkingDays days) {
         this.writer = writer;
         this.token = token;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.session = session;
         this.days = days;
     }
 
-    public void ask(Round round, Instant now) {
+    public void propose(Round round, Instant now) {
         Instant until = now.plus(TIME);
         writer.consent(round.id(), until);
         move(round, until);
-        trail.consentAsked(round, until);
+        auditLog.consentAsked(round, until);
     }
 
     /** Records an objection, made explicitly or by voting otherwise. */
     public void refuse(Round round, RollSeat seat) {
         writer.consent(round.id(), null);
         move(round, days.endOfWorkingDay(round.rule().workingDaysOpen(), round.openedAt()));
-        trail.consentRefused(round, seat);
+        auditLog.consentRefused(round, seat);
     }
 
     private void move(Round round, Instant deadline) {
@@ -62,7 +62,7 @@ public class Consent {
      * Records the ballots of the silent members once the time is up. Returns false if consent was not proposed or too few
      * members remain.
      */
-    public boolean given(Round round, Instant now) {
+    public boolean recordSilentBallots(Round round, Instant now) {
         if (round.consentUntil() == null || round.ifSilentAgree().outcome() != Outcome.APPROVED) {
             return false;
         }
@@ -71,7 +71,7 @@ public class Consent {
                     sitting(round, seat), Vote.APPROVE, null, List.of(), List.of(), Way.SILENCE, now, null, null);
             RollSeat agreed = round.put(seat.with(ballot));
             writer.put(round, agreed, ballot);
-            trail.agreed(round, agreed, ballot);
+            auditLog.castByConsent(round, agreed, ballot);
         }
         return true;
     }

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import org.hito.council.item.Item;
-import org.hito.council.round.CastBallot.Said;
+import org.hito.council.round.CastBallot.BallotContent;
 import org.hito.council.rule.Outcome;
 import org.hito.council.rule.Tally;
 import org.hito.platform.CurrentActor;
@@ -21,9 +21,9 @@ public class EndRound {
     private static final Locale OF_RECORD = Locale.forLanguageTag("es");
 
     private final RoundWriter writer;
-    private final CouncilTrail trail;
+    private final CouncilAuditWriter auditLog;
     private final ApplicationEventPublisher events;
-    private final AtSession session;
+    private final SessionLookup session;
     private final CurrentActor actor;
     private final PhonedVotes phoned;
     private final MessageSource texts;
@@ -31,15 +31,15 @@ public class EndRound {
 
     EndRound(
             RoundWriter writer,
-            CouncilTrail trail,
+            CouncilAuditWriter auditLog,
             ApplicationEventPublisher events,
-            AtSession session,
+            SessionLookup session,
             CurrentActor actor,
             PhonedVotes phoned,
             MessageSource texts,
             WithdrawCandidates withdrawCandidates) {
         this.writer = writer;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.events = events;
         this.session = session;
         this.actor = actor;
@@ -69,12 +69,12 @@ public class EndRound {
         withdrawCandidates.from(round);
         phoned.count(round);
         if (round.secret() && round.tally().quorum()) {
-            open(round, now);
+            unseal(round, now);
         }
         Tally tally = round.close(by, grounds, now);
         writer.end(round);
         Item item = round.item();
-        trail.ended(round, tally);
+        auditLog.ended(round, tally);
         if (round.held()) {
             events.publishEvent(new RoundAdjourned(round.id(), item.id(), item.initiative(), item.phase(), null));
             return;
@@ -106,14 +106,14 @@ public class EndRound {
     }
 
     /** Unseals the ballots of a secret vote. Without a quorum they are never read. */
-    private void open(Round round, Instant now) {
-        List<Said> votes = writer.open(round);
+    private void unseal(Round round, Instant now) {
+        List<BallotContent> votes = writer.open(round);
         if (votes.size() == round.tally().cast()) {
-            round.opened(votes);
+            round.revealSecretVotes(votes);
         } else {
             round.withoutSecretBallots();
             writer.withdrawSecretBallots(round, now);
-            trail.unreadable(round);
+            auditLog.unreadable(round);
         }
     }
 }

@@ -18,22 +18,22 @@ public class NoteAttendance {
     private final RoundTable rounds;
     private final RoundWriter writer;
     private final EndRound endRound;
-    private final RoundToken token;
-    private final CouncilTrail trail;
+    private final RoundProcess token;
+    private final CouncilAuditWriter auditLog;
     private final Clock clock;
 
     NoteAttendance(
             RoundTable rounds,
             RoundWriter writer,
             EndRound endRound,
-            RoundToken token,
-            CouncilTrail trail,
+            RoundProcess token,
+            CouncilAuditWriter auditLog,
             Clock clock) {
         this.rounds = rounds;
         this.writer = writer;
         this.endRound = endRound;
         this.token = token;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.clock = clock;
     }
 
@@ -44,7 +44,7 @@ public class NoteAttendance {
         Instant now = clock.instant();
         round.attend(sitting);
         writer.attend(round);
-        trail.attended(round);
+        auditLog.attended(round);
         if (endRound.closeIfSettled(round, now)) {
             token.roundClosed(round.item().id());
         }

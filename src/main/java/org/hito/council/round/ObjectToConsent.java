@@ -18,9 +18,9 @@ import org.hito.platform.StateMoved;
 public class ObjectToConsent implements ButtonCommand<RoundContext, None> {
 
     private final Consent consent;
-    private final AtSession session;
+    private final SessionLookup session;
 
-    ObjectToConsent(Consent consent, AtSession session) {
+    ObjectToConsent(Consent consent, SessionLookup session) {
         this.consent = consent;
         this.session = session;
     }

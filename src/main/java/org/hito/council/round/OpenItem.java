@@ -14,12 +14,12 @@ import org.springframework.transaction.annotation.Transactional;
 public class OpenItem {
 
     private final RoundWriter writer;
-    private final CouncilTrail trail;
+    private final CouncilAuditWriter auditLog;
     private final Clock clock;
 
-    OpenItem(RoundWriter writer, CouncilTrail trail, Clock clock) {
+    OpenItem(RoundWriter writer, CouncilAuditWriter auditLog, Clock clock) {
         this.writer = writer;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.clock = clock;
     }
 
@@ -49,7 +49,7 @@ public class OpenItem {
                 question.choice(),
                 question.secret());
         writer.add(item, question.onlyInSession());
-        trail.submitted(item, question.onlyInSession());
+        auditLog.submitted(item, question.onlyInSession());
         return item;
     }
 }

@@ -10,7 +10,7 @@ import org.hito.council.body.Body;
 import org.hito.council.body.BodyTable;
 import org.hito.council.body.Seat;
 import org.hito.council.item.Item;
-import org.hito.council.rule.Call;
+import org.hito.council.rule.VoteCall;
 import org.hito.council.rule.CouncilRule;
 import org.hito.initiative.FirmsOfCluster;
 import org.hito.initiative.KnownFirms;
@@ -34,8 +34,8 @@ public class OpenRound {
     private final ItemAuthors authors;
     private final WorkingDays days;
     private final CommunityCalendar calendar;
-    private final AtSession session;
-    private final CouncilTrail trail;
+    private final SessionLookup session;
+    private final CouncilAuditWriter auditLog;
     private final ApplicationEventPublisher events;
     private final Clock clock;
     private final WithdrawCandidates withdrawCandidates;
@@ -48,8 +48,8 @@ public class OpenRound {
             ItemAuthors authors,
             WorkingDays days,
             CommunityCalendar calendar,
-            AtSession session,
-            CouncilTrail trail,
+            SessionLookup session,
+            CouncilAuditWriter auditLog,
             ApplicationEventPublisher events,
             Clock clock,
             WithdrawCandidates withdrawCandidates) {
@@ -61,7 +61,7 @@ public class OpenRound {
         this.days = days;
         this.calendar = calendar;
         this.session = session;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.events = events;
         this.clock = clock;
         this.withdrawCandidates = withdrawCandidates;
@@ -87,7 +87,7 @@ public class OpenRound {
             // An adjourned item was recalled. Without voters, its process goes straight to its end.
             return List.of();
         }
-        Optional<Round> goesOn = before.filter(round -> !inSession && goesOn(round, now));
+        Optional<Round> goesOn = before.filter(round -> !inSession && resumesWrittenVote(round, now));
         before.filter(Round::held).ifPresent(round -> resume(round, now));
         Body body = bodies.get(item.body(), calendar.dayOf(now));
         CouncilRule rule = body.rule();
@@ -97,7 +97,7 @@ public class OpenRound {
                 before.map(Round::number).orElse(0) + 1,
                 rule,
                 body.ruleVersion(),
-                new Call(inSession, before.filter(Round::isFollowedBySecondCall).isPresent()),
+                new VoteCall(inSession, before.filter(Round::isFollowedBySecondCall).isPresent()),
                 item.text(),
                 goesOn.map(OpenRound::justAfter).orElse(now),
                 goesOn.map(Round::deadline).orElseGet(() -> days.endOfWorkingDay(rule.workingDaysOpen(), now)),
@@ -107,7 +107,7 @@ public class OpenRound {
                 roll(item, rule, before.or(() -> rounds.lastOnMatter(item)).orElse(null), now);
         Round round = new Round(start, roll, Round.End.OPEN, null, false);
         writer.add(round);
-        trail.opened(round);
+        auditLog.opened(round);
         withdrawCandidates.from(round);
         events.publishEvent(new RoundOpened(round.id(), round.number(), itemId, item.initiative(), item.phase()));
         return round.roll().stream()
@@ -120,7 +120,7 @@ public class OpenRound {
      * Whether a written vote, postponed to a session that did not reach it, resumes with its original deadline, which must
      * not have passed.
      */
-    private boolean goesOn(Round before, Instant now) {
+    private boolean resumesWrittenVote(Round before, Instant now) {
         return before.held() && before.deadline().isAfter(now) && rounds.isPutOffToSession(before.id());
     }
 
@@ -132,7 +132,7 @@ public class OpenRound {
     private void resume(Round adjourned, Instant now) {
         adjourned.resumed(now);
         writer.end(adjourned);
-        trail.resumed(adjourned, null);
+        auditLog.resumed(adjourned, null);
         Item item = adjourned.item();
         events.publishEvent(new RoundResumed(adjourned.id(), item.id(), item.initiative(), item.phase()));
     }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import org.hito.council.round.Ballot.Way;
-import org.hito.council.round.CastBallot.Said;
+import org.hito.council.round.CastBallot.BallotContent;
 import org.hito.council.rule.Vote;
 import org.hito.platform.Rows;
 import org.jspecify.annotations.Nullable;
@@ -37,12 +37,12 @@ public class PhonedVotes {
 
     private final JdbcClient jdbc;
     private final RoundWriter writer;
-    private final CouncilTrail trail;
+    private final CouncilAuditWriter auditLog;
 
-    PhonedVotes(JdbcClient jdbc, RoundWriter writer, CouncilTrail trail) {
+    PhonedVotes(JdbcClient jdbc, RoundWriter writer, CouncilAuditWriter auditLog) {
         this.jdbc = jdbc;
         this.writer = writer;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     public List<PhonedVote> of(UUID round) {
@@ -107,10 +107,10 @@ public class PhonedVotes {
                     .anyMatch(it -> it.seat().equals(vote.seat()) && it.awaited() && it.admits(vote.person()));
             if (free && vote.objection() == null) {
                 Round.Cast cast = round.cast(
-                        vote.person(), new Said(vote.vote(), vote.grounds(), List.of()), Way.PHONE, vote.at());
+                        vote.person(), new BallotContent(vote.vote(), vote.grounds(), List.of()), Way.PHONE, vote.at());
                 Ballot ballot = Objects.requireNonNull(cast.seat().ballot());
                 writer.put(round, cast.seat(), ballot);
-                trail.phoned(round, cast, ballot);
+                auditLog.phoned(round, cast, ballot);
             }
         }
     }

@@ -21,9 +21,9 @@ import org.hito.platform.StateMoved;
 public class ProposeConsent implements ButtonCommand<RoundContext, None> {
 
     private final Consent consent;
-    private final AtSession session;
+    private final SessionLookup session;
 
-    ProposeConsent(Consent consent, AtSession session) {
+    ProposeConsent(Consent consent, SessionLookup session) {
         this.consent = consent;
         this.session = session;
     }
@@ -55,7 +55,7 @@ public class ProposeConsent implements ButtonCommand<RoundContext, None> {
 
     @Override
     public None execute(RoundContext context) {
-        consent.ask(context.round(), context.reader().now());
+        consent.propose(context.round(), context.reader().now());
         return None.NONE;
     }
 

@@ -11,9 +11,9 @@ import org.springframework.transaction.annotation.Transactional;
 public class PutToVote {
 
     private final OpenItem openItem;
-    private final RoundToken token;
+    private final RoundProcess token;
 
-    PutToVote(OpenItem openItem, RoundToken token) {
+    PutToVote(OpenItem openItem, RoundProcess token) {
         this.openItem = openItem;
         this.token = token;
     }

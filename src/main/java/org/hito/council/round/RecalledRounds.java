@@ -13,15 +13,15 @@ public class RecalledRounds {
 
     private final JdbcClient jdbc;
     private final RoundWriter writer;
-    private final RoundToken token;
-    private final CouncilTrail trail;
+    private final RoundProcess token;
+    private final CouncilAuditWriter auditLog;
     private final Clock clock;
 
-    RecalledRounds(JdbcClient jdbc, RoundWriter writer, RoundToken token, CouncilTrail trail, Clock clock) {
+    RecalledRounds(JdbcClient jdbc, RoundWriter writer, RoundProcess token, CouncilAuditWriter auditLog, Clock clock) {
         this.jdbc = jdbc;
         this.writer = writer;
         this.token = token;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.clock = clock;
     }
 
@@ -43,7 +43,7 @@ public class RecalledRounds {
         boolean adjourned = round.held();
         round.recall(grounds, clock.instant());
         writer.end(round);
-        trail.takenBack(round);
+        auditLog.takenBack(round);
         kind.recalled(round.item(), grounds);
         Optional<String> form = kind.reopenedForm();
         if (form.isPresent()) {

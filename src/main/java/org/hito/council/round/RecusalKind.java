@@ -10,7 +10,7 @@ public enum RecusalKind {
     OWN_ITEM;
 
     /** Whether this is a conflict of interest, which lasts for the whole matter and hides its documents. */
-    boolean closesPapers() {
+    boolean hidesDocuments() {
         return this != OWN_ITEM;
     }
 }

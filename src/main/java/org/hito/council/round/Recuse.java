@@ -26,17 +26,17 @@ import org.jspecify.annotations.Nullable;
         may = "recusal",
         notice = "council.round.recused")
 @Irreversible("confirm.recuse")
-public class Recuse implements InputCommand<RoundContext, SentRecusal, None> {
+public class Recuse implements InputCommand<RoundContext, RecusalRequest, None> {
 
     private final RoundWriter writer;
-    private final SeatDone seatDone;
-    private final CouncilTrail trail;
+    private final RecusalFollowUp recusalFollowUp;
+    private final CouncilAuditWriter auditLog;
     private final ClaimRecusal claims;
 
-    Recuse(RoundWriter writer, SeatDone seatDone, CouncilTrail trail, ClaimRecusal claims) {
+    Recuse(RoundWriter writer, RecusalFollowUp recusalFollowUp, CouncilAuditWriter auditLog, ClaimRecusal claims) {
         this.writer = writer;
-        this.seatDone = seatDone;
-        this.trail = trail;
+        this.recusalFollowUp = recusalFollowUp;
+        this.auditLog = auditLog;
         this.claims = claims;
     }
 
@@ -52,7 +52,7 @@ public class Recuse implements InputCommand<RoundContext, SentRecusal, None> {
     }
 
     @Override
-    public None execute(RoundContext context, SentRecusal input, InputCheck check) {
+    public None execute(RoundContext context, RecusalRequest input, InputCheck check) {
         if (input.seat() == null) {
             String grounds = check.optionalGrounds(input.grounds());
             check.validate();
@@ -79,8 +79,8 @@ public class Recuse implements InputCommand<RoundContext, SentRecusal, None> {
         RollSeat.Recusal recusal = new RollSeat.Recusal(RecusalKind.DECLARED, grounds, now);
         RollSeat seat = round.put(ownSeat(context).orElseThrow().recused(recusal));
         writer.recuse(round, seat, recusal);
-        trail.recused(round, seat, recusal);
-        seatDone.afterRecusal(round, seat, now);
+        auditLog.recused(round, seat, recusal);
+        recusalFollowUp.afterRecusal(round, seat, now);
     }
 
     private static Optional<RollSeat> ownSeat(RoundContext context) {

@@ -13,15 +13,15 @@ public class RecuseDirector {
 
     private final RoundsOfInitiative rounds;
     private final RoundWriter writer;
-    private final SeatDone seatDone;
-    private final CouncilTrail trail;
+    private final RecusalFollowUp recusalFollowUp;
+    private final CouncilAuditWriter auditLog;
     private final Clock clock;
 
-    RecuseDirector(RoundsOfInitiative rounds, RoundWriter writer, SeatDone seatDone, CouncilTrail trail, Clock clock) {
+    RecuseDirector(RoundsOfInitiative rounds, RoundWriter writer, RecusalFollowUp recusalFollowUp, CouncilAuditWriter auditLog, Clock clock) {
         this.rounds = rounds;
         this.writer = writer;
-        this.seatDone = seatDone;
-        this.trail = trail;
+        this.recusalFollowUp = recusalFollowUp;
+        this.auditLog = auditLog;
         this.clock = clock;
     }
 
@@ -39,7 +39,7 @@ public class RecuseDirector {
         RollSeat.Recusal recusal = new RollSeat.Recusal(RecusalKind.OWN_ITEM, null, now);
         RollSeat recused = round.put(seat.recused(recusal));
         writer.recuse(round, recused, recusal);
-        trail.recused(round, recused, recusal);
-        seatDone.afterRecusal(round, recused, now);
+        auditLog.recused(round, recused, recusal);
+        recusalFollowUp.afterRecusal(round, recused, now);
     }
 }

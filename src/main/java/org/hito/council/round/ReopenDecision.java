@@ -30,19 +30,19 @@ import org.springframework.http.HttpStatus;
 public class ReopenDecision implements InputCommand<RoundContext, ReasonRequest, Round> {
 
     private final PutToVote putToVote;
-    private final CouncilTrail trail;
+    private final CouncilAuditWriter auditLog;
     private final Bodies bodies;
     private final RoundList rounds;
     private final List<FinalDecisions> finalDecisions;
 
     ReopenDecision(
             PutToVote putToVote,
-            CouncilTrail trail,
+            CouncilAuditWriter auditLog,
             Bodies bodies,
             RoundList rounds,
             List<FinalDecisions> finalDecisions) {
         this.putToVote = putToVote;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.bodies = bodies;
         this.rounds = rounds;
         this.finalDecisions = finalDecisions;
@@ -91,7 +91,7 @@ public class ReopenDecision implements InputCommand<RoundContext, ReasonRequest,
                 item.choice(),
                 item.secret() && bodies.get(item.body()).rule().secretBallot(),
                 false));
-        trail.reopened(round, again, grounds);
+        auditLog.reopened(round, again, grounds);
         return rounds.last(again).orElseThrow();
     }
 }

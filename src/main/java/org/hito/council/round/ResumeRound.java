@@ -16,10 +16,10 @@ import org.hito.platform.StateMoved;
         notice = "council.round.resumed")
 public class ResumeRound implements ButtonCommand<RoundContext, None> {
 
-    private final RoundToken token;
-    private final AtSession session;
+    private final RoundProcess token;
+    private final SessionLookup session;
 
-    ResumeRound(RoundToken token, AtSession session) {
+    ResumeRound(RoundProcess token, SessionLookup session) {
         this.token = token;
         this.session = session;
     }

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.hito.council.body.Position;
 import org.hito.council.body.Sector;
 import org.hito.council.rule.ChoicePolicy;
-import org.hito.council.rule.SeatStanding;
+import org.hito.council.rule.SeatVoteState;
 import org.hito.council.rule.Vote;
 import org.jspecify.annotations.Nullable;
 
@@ -190,10 +190,10 @@ public record RollSeat(
      * The seat's input to the tally. A secret ballot counts as an abstention until {@link org.hito.council.rule.SecretCount}
      * supplies the real votes.
      */
-    SeatStanding standing() {
+    SeatVoteState tallyInput() {
         Ballot counted = counted();
         Vote unknown = voted() ? Vote.ABSTAIN : null;
-        return new SeatStanding(
+        return new SeatVoteState(
                 position == Position.CHAIR,
                 holder != null,
                 recused(),
@@ -202,10 +202,10 @@ public record RollSeat(
     }
 
     /** The seat's input to the tally, counting it as approving if it is present and has not voted. */
-    SeatStanding agreeing() {
+    SeatVoteState tallyInputIfAgreeing() {
         return votesInRoom() && !voted()
-                ? new SeatStanding(position == Position.CHAIR, true, false, true, Vote.APPROVE)
-                : standing();
+                ? new SeatVoteState(position == Position.CHAIR, true, false, true, Vote.APPROVE)
+                : tallyInput();
     }
 
     /** The options marked by the counted ballot, if the matter is a choice. */
@@ -219,7 +219,7 @@ public record RollSeat(
     }
 
     /** Returns a copy with a secret ballot of that person, or with none for null. */
-    RollSeat inSecret(@Nullable UUID person) {
+    RollSeat withSecretVoter(@Nullable UUID person) {
         return new RollSeat(
                 seat,
                 ordinal,

@@ -16,16 +16,16 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.council.item.Item;
 import org.hito.council.round.Ballot.Way;
-import org.hito.council.round.CastBallot.Said;
+import org.hito.council.round.CastBallot.BallotContent;
 import org.hito.council.rule.BallotsShown;
-import org.hito.council.rule.Call;
+import org.hito.council.rule.VoteCall;
 import org.hito.council.rule.Choice;
 import org.hito.council.rule.ChoiceCount;
 import org.hito.council.rule.ChoicePolicy;
 import org.hito.council.rule.CouncilRule;
 import org.hito.council.rule.Outcome;
-import org.hito.council.rule.Reason;
-import org.hito.council.rule.SeatStanding;
+import org.hito.council.rule.RuleMessage;
+import org.hito.council.rule.SeatVoteState;
 import org.hito.council.rule.SecretCount;
 import org.hito.council.rule.Tally;
 import org.hito.council.rule.TallyPolicy;
@@ -46,7 +46,7 @@ public final class Round {
     private final Start start;
     private final List<RollSeat> roll;
     private End end;
-    private Ballot.@Nullable InSecret secretVotes;
+    private Ballot.@Nullable SecretVotes secretVotes;
     private final boolean stillOpen;
     private final SortedSet<Integer> withdrawnOptions = new TreeSet<>();
 
@@ -54,7 +54,7 @@ public final class Round {
      * @param secretVotes the anonymous votes; null before the end, and if the vote is not secret
      * @param stillOpen it is read as of a past date and is still open today
      */
-    Round(Start start, List<RollSeat> roll, End end, Ballot.@Nullable InSecret secretVotes, boolean stillOpen) {
+    Round(Start start, List<RollSeat> roll, End end, Ballot.@Nullable SecretVotes secretVotes, boolean stillOpen) {
         this.stillOpen = stillOpen;
         this.start = start;
         this.roll = new ArrayList<>(roll);
@@ -75,7 +75,7 @@ public final class Round {
             int number,
             CouncilRule rule,
             int ruleVersion,
-            Call call,
+            VoteCall call,
             String text,
             Instant openedAt,
             Instant deadline,
@@ -121,37 +121,37 @@ public final class Round {
     public record Cast(RollSeat seat, boolean first, @Nullable Ballot before, boolean changed) {}
 
     /** Casts the ballot of the seat of which this person is the holder or substitute. */
-    Cast cast(UUID person, Said said, Way way, Instant now) {
-        takesBallotOf(person, now).require();
-        said.mustAnswer(item().choice());
-        if (said.chosen().stream().anyMatch(withdrawnOptions::contains)) {
+    Cast cast(UUID person, BallotContent ballotContent, Way way, Instant now) {
+        votingPermission(person, now).require();
+        ballotContent.mustAnswer(item().choice());
+        if (ballotContent.chosen().stream().anyMatch(withdrawnOptions::contains)) {
             throw new StateMoved("problem.candidate-withdrawn");
         }
         RollSeat seat = seatFor(person).orElseThrow();
         if (secret()) {
-            return new Cast(put(seat.inSecret(person)), !seat.hasCast(), null, true);
+            return new Cast(put(seat.withSecretVoter(person)), !seat.hasCast(), null, true);
         }
         Ballot before = seat.ballot();
-        if (before != null && before.repeats(said, way)) {
+        if (before != null && before.repeats(ballotContent, way)) {
             return new Cast(seat, false, before, false);
         }
         Instant castAt = before == null ? now : before.castAt();
         RollSeat after = put(seat.with(new Ballot(
                 person,
-                said.vote(),
-                said.grounds(),
-                said.conditions(),
-                said.chosen(),
+                ballotContent.vote(),
+                ballotContent.grounds(),
+                ballotContent.conditions(),
+                ballotContent.chosen(),
                 way,
                 castAt,
                 before == null ? null : now,
                 null)));
-        return new Cast(after, before == null, before == null || before.says(said) ? null : before, true);
+        return new Cast(after, before == null, before == null || before.hasContent(ballotContent) ? null : before, true);
     }
 
     /** Permission to vote. Of holder and substitute, only the one who voted first may change the ballot. */
-    Permission takesBallotOf(UUID person, Instant now) {
-        return hears(person, now)
+    Permission votingPermission(UUID person, Instant now) {
+        return actingPermission(person, now)
                 .unless(
                         seatFor(person)
                                 .map(RollSeat::voter)
@@ -161,12 +161,12 @@ public final class Round {
     }
 
     /** Permission to prepare a seat's vote. It is also granted while the matter is adjourned, for example to a session. */
-    Permission prepares(UUID person, Instant now) {
-        return held() ? seated(person) : hears(person, now);
+    Permission preparePermission(UUID person, Instant now) {
+        return held() ? seatPermission(person) : actingPermission(person, now);
     }
 
     /** Whether the person holds a seat that may vote, or stands in for one. */
-    Permission seated(UUID person) {
+    Permission seatPermission(UUID person) {
         Optional<RollSeat> seat = seatFor(person);
         return Permission.granted()
                 .unless(
@@ -190,8 +190,8 @@ public final class Round {
     }
 
     /** Permission to act for a seat that may vote, as its holder or substitute, while the round accepts ballots. */
-    Permission hears(UUID person, Instant now) {
-        return seated(person).and(running(now));
+    Permission actingPermission(UUID person, Instant now) {
+        return seatPermission(person).and(running(now));
     }
 
     /** The round is open and its deadline has not passed. */
@@ -224,15 +224,15 @@ public final class Round {
     }
 
     /** Stores the unsealed votes, in random order, when a secret vote ends with a quorum. */
-    void opened(List<Said> votes) {
+    void revealSecretVotes(List<BallotContent> votes) {
         mustBeOpen();
-        secretVotes = Ballot.InSecret.of(votes, null);
+        secretVotes = Ballot.SecretVotes.of(votes, null);
     }
 
     /** Treats secret ballots that can no longer be decrypted as not cast. */
     void withoutSecretBallots() {
         mustBeOpen();
-        roll.replaceAll(seat -> seat.inSecret(null));
+        roll.replaceAll(seat -> seat.withSecretVoter(null));
     }
 
     /**
@@ -244,7 +244,7 @@ public final class Round {
         Tally tally = tally();
         if (tally.seats() == 0) {
             end = new End(RoundStatus.LAPSED, now, EndedBy.NOBODY_LEFT, null, grounds, null, null, null);
-        } else if (call().inSession() && (tally.outcome() == null || onlySilent(by))) {
+        } else if (call().inSession() && (tally.outcome() == null || consentFailed(by))) {
             end = new End(RoundStatus.HELD, now, EndedBy.SESSION, null, grounds, null, null, null);
         } else {
             RoundStatus status = tally.outcome() == null ? RoundStatus.LAPSED : RoundStatus.CLOSED;
@@ -254,7 +254,7 @@ public final class Round {
     }
 
     /** Whether approval by consent was proposed but failed, and no ordinary vote followed. Nothing is decided then. */
-    private boolean onlySilent(EndedBy by) {
+    private boolean consentFailed(EndedBy by) {
         return consentUntil() != null && (by == EndedBy.SESSION || by == EndedBy.DEADLINE);
     }
 
@@ -268,7 +268,7 @@ public final class Round {
 
     /** Makes an adjourned round wait for a session instead of a date. */
     void holdForSession() {
-        mustBeHeld();
+        mustBeAdjourned();
         end = new End(end.status(), end.at(), end.by(), null, end.grounds(), null, null, end.putOffTo());
     }
 
@@ -295,7 +295,7 @@ public final class Round {
         };
     }
 
-    void mustBeHeld() {
+    void mustBeAdjourned() {
         if (!held()) {
             throw new StateMoved("problem.round-not-adjourned");
         }
@@ -303,7 +303,7 @@ public final class Round {
 
     /** Records that an adjourned round was followed by a new one. */
     void resumed(Instant now) {
-        mustBeHeld();
+        mustBeAdjourned();
         end = new End(end.status(), end.at(), end.by(), null, end.grounds(), end.until(), now, end.putOffTo());
     }
 
@@ -359,7 +359,7 @@ public final class Round {
         Map<UUID, RollSeat.Recusal> conflicts = new HashMap<>();
         for (RollSeat seat : roll) {
             RollSeat.Recusal recusal = seat.recusal();
-            if (!nobodyLeft() && recusal != null && recusal.kind().closesPapers()) {
+            if (!nobodyLeft() && recusal != null && recusal.kind().hidesDocuments()) {
                 conflicts.put(seat.holder(), recusal);
             }
         }
@@ -384,9 +384,9 @@ public final class Round {
 
     /** The tally if every present member who has not voted approved. Enough members must be present. */
     public Tally ifSilentAgree() {
-        return InRoom.asked(
+        return PresenceQuorum.requirePresence(
                 POLICY.tally(
-                        rule(), call(), roll.stream().map(RollSeat::agreeing).toList()),
+                        rule(), call(), roll.stream().map(RollSeat::tallyInputIfAgreeing).toList()),
                 call(),
                 roll);
     }
@@ -420,7 +420,7 @@ public final class Round {
     }
 
     private Tally counted() {
-        List<SeatStanding> seats = roll.stream().map(RollSeat::standing).toList();
+        List<SeatVoteState> seats = roll.stream().map(RollSeat::tallyInput).toList();
         Tally tally = !secret()
                 ? POLICY.tally(rule(), call(), seats)
                 : secretVotes == null
@@ -429,11 +429,11 @@ public final class Round {
                                 rule(),
                                 call(),
                                 seats,
-                                secretVotes.votes().stream().map(Said::vote).toList());
-        return end.status() == RoundStatus.CLOSED ? tally : InRoom.asked(tally, call(), roll);
+                                secretVotes.votes().stream().map(BallotContent::vote).toList());
+        return end.status() == RoundStatus.CLOSED ? tally : PresenceQuorum.requirePresence(tally, call(), roll);
     }
 
-    private List<Reason> verdict() {
+    private List<RuleMessage> verdict() {
         ChoiceCount choice = choice();
         return choice == null ? tally().verdict() : choice.verdict();
     }
@@ -442,38 +442,38 @@ public final class Round {
      * The sentences that explain the outcomes still possible, or the result. Pages, the REST API, the history and minutes
      * all show them.
      */
-    public List<Reason> sentences() {
+    public List<RuleMessage> sentences() {
         return sentences(countIsSealed());
     }
 
     /** @param sealed whether the count is hidden from the user */
-    public List<Reason> sentences(boolean sealed) {
+    public List<RuleMessage> sentences(boolean sealed) {
         return switch (end.status()) {
             case OPEN -> withMissingVoters(sealed ? tally().quorumOnly(whySealed()) : tally().reasons());
             case CLOSED, LAPSED -> verdict();
             case HELD ->
                 end.by() != EndedBy.SESSION
-                        ? List.of(Reason.of(
+                        ? List.of(RuleMessage.of(
                                 end.movedToSession() ? "council.round.moved-to-session" : "council.round.held"))
                         : start.consentUntil() != null && tally().quorum()
-                                ? List.of(Reason.of("council.consent.too-few"))
+                                ? List.of(RuleMessage.of("council.consent.too-few"))
                                 : tally().withoutQuorum();
             case WITHDRAWN ->
-                List.of(Reason.of(end.grounds() == null ? "council.round.withdrawn" : "council.round.taken-back"));
+                List.of(RuleMessage.of(end.grounds() == null ? "council.round.withdrawn" : "council.round.taken-back"));
         };
     }
 
-    private List<Reason> withMissingVoters(List<Reason> sentences) {
+    private List<RuleMessage> withMissingVoters(List<RuleMessage> sentences) {
         int missing = waitsForAllPresent() ? silent().size() : 0;
         return missing == 0
                 ? sentences
-                : Stream.concat(sentences.stream(), Stream.of(Reason.of("council.tally.waits-for-present", missing)))
+                : Stream.concat(sentences.stream(), Stream.of(RuleMessage.of("council.tally.waits-for-present", missing)))
                         .toList();
     }
 
     /** Describes the frozen rule in sentences, for pages, the REST API and proofs. */
-    public List<Reason> ruleInWords() {
-        return secret() ? rule().inWordsOfSecretVote() : rule().inWords();
+    public List<RuleMessage> ruleDescription() {
+        return secret() ? rule().describeForSecretVote() : rule().inWords();
     }
 
     private String whySealed() {
@@ -515,10 +515,10 @@ public final class Round {
      * Whether the matter's documents are hidden from this person: the holder or substitute of a seat with a conflict of
      * interest.
      */
-    public boolean papersClosedTo(UUID person) {
+    public boolean documentsHiddenFrom(UUID person) {
         return seatFor(person)
                 .map(RollSeat::recusal)
-                .filter(recusal -> recusal.kind().closesPapers())
+                .filter(recusal -> recusal.kind().hidesDocuments())
                 .isPresent();
     }
 
@@ -540,8 +540,8 @@ public final class Round {
 
     /** The conditions of the counted ballots, open or secret, whether or not they were adopted. */
     public List<Condition> proposedConditions() {
-        Stream<Said> counted = secretVotes == null
-                ? roll.stream().map(RollSeat::counted).filter(Objects::nonNull).map(Ballot::said)
+        Stream<BallotContent> counted = secretVotes == null
+                ? roll.stream().map(RollSeat::counted).filter(Objects::nonNull).map(Ballot::content)
                 : secretVotes.votes().stream();
         return Condition.merged(counted.filter(it -> it.vote() == Vote.APPROVE_WITH_CONDITIONS)
                 .flatMap(it -> it.conditions().stream())
@@ -588,7 +588,7 @@ public final class Round {
         return start.ruleVersion();
     }
 
-    public Call call() {
+    public VoteCall call() {
         return start.call();
     }
 
@@ -609,7 +609,7 @@ public final class Round {
     }
 
     /** The anonymous votes in random order; null before a decision, and if the vote is not secret. */
-    public @Nullable List<Said> secretVotes() {
+    public @Nullable List<BallotContent> secretVotes() {
         return secretVotes == null ? null : secretVotes.votes();
     }
 

@@ -53,10 +53,10 @@ public class RoundAccess implements ClosedDossiers {
 
     /** Returns the round if the current user may see it. */
     public Round visible(UUID id) {
-        return past.there("council_round", "id", id, () -> past.ifOpenNow(() -> seen(known(id))));
+        return past.there("council_round", "id", id, () -> past.ifOpenNow(() -> requireVisible(load(id))));
     }
 
-    private Round known(UUID id) {
+    private Round load(UUID id) {
         return rounds.find(id).orElseThrow(() -> new NotFound("problem.round-not-found"));
     }
 
@@ -69,7 +69,7 @@ public class RoundAccess implements ClosedDossiers {
 
     /** Locks and returns the round if the current user may see it. */
     public Round lock(UUID id) {
-        return seen(rounds.lock(id));
+        return requireVisible(rounds.lock(id));
     }
 
     /** The bodies that the current user chairs today. */
@@ -78,46 +78,46 @@ public class RoundAccess implements ClosedDossiers {
     }
 
     /** Fails if the matter's initiative is on hold or has ended. */
-    public void mustBeAtWork(Item item) {
+    public void requireActiveInitiative(Item item) {
         if (item.initiative() != null) {
             initiatives.mustBeAtWork(item.initiative());
         }
     }
 
     /** Fails if the current user has a conflict of interest in the matter's latest round. */
-    public void papersMustBeOpen(UUID item) {
-        if (!papersOpen(item)) {
+    public void requireDocumentAccess(UUID item) {
+        if (!mayReadDocuments(item)) {
             throw new NotAllowed("problem.recused");
         }
     }
 
-    public boolean papersOpen(UUID item) {
+    public boolean mayReadDocuments(UUID item) {
         UUID person = currentActor.person();
         return past.now(() -> rounds.last(item))
-                .filter(round -> round.papersClosedTo(person))
+                .filter(round -> round.documentsHiddenFrom(person))
                 .isEmpty();
     }
 
     /** The same check for all dossiers of an initiative, based on its newest matter. */
-    public void papersOfInitiativeMustBeOpen(UUID initiative) {
-        if (areClosed(initiative)) {
+    public void requireDossierAccess(UUID initiative) {
+        if (areRestricted(initiative)) {
             throw new NotAllowed("problem.recused");
         }
     }
 
     @Override
-    public boolean areClosed(UUID initiative) {
-        return papersClosed(initiative).all();
+    public boolean areRestricted(UUID initiative) {
+        return restrictedDocuments(initiative).all();
     }
 
     /** Returns which of an initiative's documents are hidden from the current user by a conflict of interest. */
-    public ClosedPapers papersClosed(UUID initiative) {
-        return rounds.papersClosed(initiative, currentActor.person());
+    public RestrictedDocuments restrictedDocuments(UUID initiative) {
+        return rounds.restrictedDocuments(initiative, currentActor.person());
     }
 
     /** The same for several initiatives, by id. Initiatives without any matter are left out. */
-    public Map<UUID, ClosedPapers> papersClosed(Collection<UUID> initiatives) {
-        return rounds.papersClosed(initiatives, currentActor.person());
+    public Map<UUID, RestrictedDocuments> restrictedDocuments(Collection<UUID> initiatives) {
+        return rounds.restrictedDocuments(initiatives, currentActor.person());
     }
 
     /** Returns the matters in whose latest round the current user is recused, regardless of earlier rounds. */
@@ -130,7 +130,7 @@ public class RoundAccess implements ClosedDossiers {
         return rounds.areAbout(project, access.bodiesOf(currentActor.person()));
     }
 
-    private Round seen(Round round) {
+    private Round requireVisible(Round round) {
         if (!sees(round)) {
             throw new NotFound("problem.round-not-found");
         }
@@ -150,7 +150,7 @@ public class RoundAccess implements ClosedDossiers {
         UUID person = currentActor.person();
         return round.seatFor(person).isPresent()
                 || sees(people.current(), round.item())
-                || keeps(round.item(), person)
+                || organisesSessionOn(round.item(), person)
                 || isSubmittingAdministrator(round.item(), person);
     }
 
@@ -164,17 +164,17 @@ public class RoundAccess implements ClosedDossiers {
     /** Whether the current user sees the item's votes, but not the council's minutes and audit log. */
     public boolean seesOnlyAsSubmitter(Item item) {
         UUID person = currentActor.person();
-        return isSubmittingAdministrator(item, person) && !sees(people.current(), item) && !keeps(item, person);
+        return isSubmittingAdministrator(item, person) && !sees(people.current(), item) && !organisesSessionOn(item, person);
     }
 
     /** Whether the person convened, or is secretary of, a session that has or had the matter on its agenda. */
-    public boolean keeps(Item item, UUID person) {
-        return rounds.isKept(item.id(), person);
+    public boolean organisesSessionOn(Item item, UUID person) {
+        return rounds.organisesSessionOn(item.id(), person);
     }
 
-    /** Preloads {@link #keeps} for a list of matters. */
-    void readKept(Collection<UUID> items) {
-        rounds.readKept(items, currentActor.person());
+    /** Preloads {@link #organisesSessionOn} for a list of matters. */
+    void preloadSessionOrganisers(Collection<UUID> items) {
+        rounds.preloadSessionOrganisers(items, currentActor.person());
     }
 
     private boolean sees(PersonView person, Item item) {

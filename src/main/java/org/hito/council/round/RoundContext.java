@@ -8,11 +8,11 @@ import org.hito.platform.StateMoved;
  * The subject of commands on a round: the round, and the current user's relation to it. The methods that begin with {@code as}
  * check the user's role, and those that begin with {@code while} check the state of the round and of its initiative.
  */
-public record RoundContext(Round round, RoundStanding reader) {
+public record RoundContext(Round round, RoundPermissions reader) {
 
     /** The user holds a seat that may vote, or stands in for one. */
     public Permission asVoter() {
-        return round.seated(reader.person());
+        return round.seatPermission(reader.person());
     }
 
     /** The user chairs the body or, at a session, presides over it. */
@@ -27,26 +27,26 @@ public record RoundContext(Round round, RoundStanding reader) {
 
     /** The initiative, if there is one, is neither on hold nor ended. */
     Permission whileActive() {
-        return reader.worked(round, Permission.granted());
+        return reader.whileInitiativeActive(round, Permission.granted());
     }
 
     Permission whileOpen() {
-        return reader.worked(
+        return reader.whileInitiativeActive(
                 round, Permission.granted().unless(!round.open(), () -> new StateMoved("problem.round-closed")));
     }
 
     /** The round is open and its deadline has not passed. */
     Permission whileRunning() {
-        return reader.worked(round, round.running(reader.now()));
+        return reader.whileInitiativeActive(round, round.running(reader.now()));
     }
 
     /** Like {@link #whileRunning}, for a user who may vote. */
     public Permission whileVoting() {
-        return reader.worked(round, round.hears(reader.person(), reader.now()));
+        return reader.whileInitiativeActive(round, round.actingPermission(reader.person(), reader.now()));
     }
 
     /** Like {@link #whileVoting}, but also while the item is adjourned. */
     public Permission whileVotingOrAdjourned() {
-        return reader.worked(round, round.prepares(reader.person(), reader.now()));
+        return reader.whileInitiativeActive(round, round.preparePermission(reader.person(), reader.now()));
     }
 }

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.council.item.Item;
-import org.hito.council.item.ItemsByWords;
-import org.hito.council.item.ItemsByWords.Candidates;
-import org.hito.council.item.ReaderScope;
+import org.hito.council.item.ItemSearchPrefilter;
+import org.hito.council.item.ItemSearchPrefilter.Candidates;
+import org.hito.council.item.ItemVisibilitySql;
 import org.hito.initiative.Phase;
 import org.hito.initiative.Team;
 import org.hito.platform.Cursor;
@@ -29,7 +29,7 @@ import org.springframework.stereotype.Component;
 public class RoundList {
 
     private static final String SEEN =
-            " FROM council_round r JOIN council_item i ON i.id = r.item WHERE " + ReaderScope.over("r.id", "");
+            " FROM council_round r JOIN council_item i ON i.id = r.item WHERE " + ItemVisibilitySql.visibleCondition("r.id", "");
 
     private static final String VISIBLE = "SELECT r.id" + SEEN;
 
@@ -43,10 +43,10 @@ public class RoundList {
 
     private final JdbcClient jdbc;
     private final RoundTable rounds;
-    private final ReaderScope scope;
-    private final ItemsByWords byWords;
+    private final ItemVisibilitySql scope;
+    private final ItemSearchPrefilter byWords;
 
-    RoundList(JdbcClient jdbc, RoundTable rounds, ReaderScope scope, ItemsByWords byWords) {
+    RoundList(JdbcClient jdbc, RoundTable rounds, ItemVisibilitySql scope, ItemSearchPrefilter byWords) {
         this.jdbc = jdbc;
         this.rounds = rounds;
         this.scope = scope;
@@ -119,13 +119,13 @@ public class RoundList {
      * are scanned from the newest until enough are found.
      */
     public List<Round> find(String text, int limit) {
-        Candidates items = byWords.called(text);
+        Candidates items = byWords.byTitle(text);
         if (items.few().filter(List::isEmpty).isPresent()) {
             return List.of();
         }
-        List<UUID> found = scope.bind(items.bind(jdbc.sql("SELECT r.id FROM council_round r WHERE " + ReaderScope.ANY
+        List<UUID> found = scope.bind(items.bind(jdbc.sql("SELECT r.id FROM council_round r WHERE " + ItemVisibilitySql.ANY
                         + " AND "
-                        + items.among() + " AND " + FOUND.formatted(items.mayFit(), ReaderScope.over("r.id", ""))
+                        + items.among() + " AND " + FOUND.formatted(items.mayFit(), ItemVisibilitySql.visibleCondition("r.id", ""))
                         + " ORDER BY r.opened_at DESC, r.id DESC LIMIT :limit")))
                 .param("words", SearchWords.all(text))
                 .param("limit", limit)

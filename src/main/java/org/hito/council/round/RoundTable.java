@@ -12,8 +12,8 @@ import java.util.UUID;
 import org.hito.council.body.BodyTable;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemKind;
-import org.hito.council.item.ReaderScope;
-import org.hito.council.round.CastBallot.Said;
+import org.hito.council.item.ItemVisibilitySql;
+import org.hito.council.round.CastBallot.BallotContent;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.NotFound;
 import org.hito.platform.PastMoment;
@@ -32,7 +32,7 @@ public class RoundTable {
     static final Rows<Item> ITEM = Rows.of(Item.class);
     private static final Rows<Round.Start> START = Rows.of(Round.Start.class);
     private static final Rows<Round.End> END = Rows.of(Round.End.class);
-    private static final Rows<Opened> OPENED = Rows.of(Opened.class);
+    private static final Rows<SecretVoteColumns> OPENED = Rows.of(SecretVoteColumns.class);
     private static final Rows<RollSeat> SEAT = Rows.of(RollSeat.class);
 
     private static final String ROUNDS =
@@ -68,7 +68,7 @@ public class RoundTable {
             """
                     .formatted(BodyTable.VOTERS);
 
-    private static final String RECUSED = ReaderScope.RECUSED + " AS recused";
+    private static final String RECUSED = ItemVisibilitySql.RECUSED + " AS recused";
 
     private final JdbcClient jdbc;
     private final Past past;
@@ -163,18 +163,18 @@ public class RoundTable {
      * Returns the initiative's matters, oldest first, and whether this person is recused in the latest round of each. It
      * uses today's data even when a past date is read.
      */
-    ClosedPapers papersClosed(UUID initiative, UUID person) {
+    RestrictedDocuments restrictedDocuments(UUID initiative, UUID person) {
         return past.now(
-                () -> ReadOnce.read(new PapersOf(initiative, person), () -> papersClosed(List.of(initiative), person)
-                        .getOrDefault(initiative, ClosedPapers.NONE)));
+                () -> ReadOnce.read(new RestrictedDocumentsKey(initiative, person), () -> restrictedDocuments(List.of(initiative), person)
+                        .getOrDefault(initiative, RestrictedDocuments.NONE)));
     }
 
-    Map<UUID, ClosedPapers> papersClosed(Collection<UUID> initiatives, UUID person) {
-        return past.now(() -> papersClosedToday(initiatives, person));
+    Map<UUID, RestrictedDocuments> restrictedDocuments(Collection<UUID> initiatives, UUID person) {
+        return past.now(() -> restrictedDocumentsToday(initiatives, person));
     }
 
-    private Map<UUID, ClosedPapers> papersClosedToday(Collection<UUID> initiatives, UUID person) {
-        Map<UUID, List<ClosedPapers.Asked>> asked = new HashMap<>();
+    private Map<UUID, RestrictedDocuments> restrictedDocumentsToday(Collection<UUID> initiatives, UUID person) {
+        Map<UUID, List<RestrictedDocuments.SubmittedMatter>> asked = new HashMap<>();
         jdbc.sql(
                         "SELECT i.initiative, i.submitted_at AS at, ARRAY(SELECT r.id FROM council_round r WHERE r.item = i.id) AS rounds, "
                                 + RECUSED
@@ -183,16 +183,16 @@ public class RoundTable {
                 .param("initiatives", initiatives.toArray(UUID[]::new))
                 .query(row -> {
                     asked.computeIfAbsent(row.getObject("initiative", UUID.class), it -> new ArrayList<>())
-                            .add(new ClosedPapers.Asked(
+                            .add(new RestrictedDocuments.SubmittedMatter(
                                     row.getTimestamp("at").toInstant(), row.getBoolean("recused"), Set.of((UUID[])
                                             row.getArray("rounds").getArray())));
                 });
-        Map<UUID, ClosedPapers> closed = new HashMap<>();
-        asked.forEach((initiative, items) -> closed.put(initiative, new ClosedPapers(List.copyOf(items))));
+        Map<UUID, RestrictedDocuments> closed = new HashMap<>();
+        asked.forEach((initiative, items) -> closed.put(initiative, new RestrictedDocuments(List.copyOf(items))));
         return closed;
     }
 
-    private record PapersOf(UUID initiative, UUID person) {}
+    private record RestrictedDocumentsKey(UUID initiative, UUID person) {}
 
     /** Returns those of the matters in whose latest round this person is recused today. */
     Set<UUID> recusedFrom(Collection<UUID> items, UUID person) {
@@ -230,29 +230,29 @@ public class RoundTable {
                 .param("project", round.item().project()));
     }
 
-    private record KeptBy(UUID item, UUID person) {}
+    private record OrganiserKey(UUID item, UUID person) {}
 
-    private record Kept(UUID item, boolean kept) {}
+    private record OrganiserRow(UUID item, boolean kept) {}
 
     /** Whether the person convened, or is secretary of, a session that has or had the matter on its agenda. */
-    boolean isKept(UUID item, UUID person) {
-        return ReadOnce.read(new KeptBy(item, person), () -> kept(List.of(item), person).stream()
+    boolean organisesSessionOn(UUID item, UUID person) {
+        return ReadOnce.read(new OrganiserKey(item, person), () -> organiserRows(List.of(item), person).stream()
                         .findFirst())
-                .map(Kept::kept)
+                .map(OrganiserRow::kept)
                 .orElse(false);
     }
 
-    /** Preloads {@link #isKept} for many matters in one query. */
-    void readKept(Collection<UUID> items, UUID person) {
-        ReadOnce.all(items, it -> new KeptBy(it, person), Kept::item, several -> kept(several, person));
+    /** Preloads {@link #organisesSessionOn} for many matters in one query. */
+    void preloadSessionOrganisers(Collection<UUID> items, UUID person) {
+        ReadOnce.all(items, it -> new OrganiserKey(it, person), OrganiserRow::item, several -> organiserRows(several, person));
     }
 
-    private List<Kept> kept(Collection<UUID> items, UUID person) {
-        return jdbc.sql("SELECT i.id AS item, " + ReaderScope.KEPT
+    private List<OrganiserRow> organiserRows(Collection<UUID> items, UUID person) {
+        return jdbc.sql("SELECT i.id AS item, " + ItemVisibilitySql.KEPT
                         + " AS kept FROM council_item i WHERE i.id = ANY (:items)")
                 .param("items", items.toArray(UUID[]::new))
                 .param("person", person)
-                .query(Kept.class)
+                .query(OrganiserRow.class)
                 .list();
     }
 
@@ -323,17 +323,17 @@ public class RoundTable {
     }
 
     /** @param secretVotes null before a decision, and where the vote is not secret */
-    private record Opened(
-            @Nullable List<Said> secretVotes,
+    private record SecretVoteColumns(
+            @Nullable List<BallotContent> secretVotes,
             @Nullable List<String> secretGrounds,
             @Nullable List<Integer> withdrawnOptions) {
 
-        Ballot.@Nullable InSecret read() {
-            return secretVotes == null ? null : Ballot.InSecret.of(secretVotes, secretGrounds);
+        Ballot.@Nullable SecretVotes read() {
+            return secretVotes == null ? null : Ballot.SecretVotes.of(secretVotes, secretGrounds);
         }
     }
 
-    private record Unseated(Round.Start start, Round.End end, Opened opened) {
+    private record RoundRow(Round.Start start, Round.End end, SecretVoteColumns opened) {
 
         boolean live() {
             return end.status() == RoundStatus.OPEN || end.status() == RoundStatus.HELD && end.resumedAt() == null;
@@ -348,14 +348,14 @@ public class RoundTable {
 
     private record Rolls(List<UUID> rounds) {}
 
-    private Map<UUID, List<RollSeat>> rolls(List<Unseated> rounds) {
+    private Map<UUID, List<RollSeat>> rolls(List<RoundRow> rounds) {
         Map<UUID, List<RollSeat>> rolls = new HashMap<>();
         jdbc.sql(ROLL)
                 .param("rounds", rounds.stream().map(it -> it.start().id()).toArray(UUID[]::new))
                 .param(
                         "live",
                         rounds.stream()
-                                .filter(Unseated::live)
+                                .filter(RoundRow::live)
                                 .map(it -> it.start().id())
                                 .toArray(UUID[]::new))
                 .param("day", calendar.today())
@@ -368,8 +368,8 @@ public class RoundTable {
 
     /** Seats are read after the rounds' rows, so that a caller never needs two connections. */
     private List<Round> rounds(StatementSpec query) {
-        List<Unseated> rows = query.query(
-                        (row, n) -> new Unseated(START.mapRow(row, n), END.mapRow(row, n), OPENED.mapRow(row, n)))
+        List<RoundRow> rows = query.query(
+                        (row, n) -> new RoundRow(START.mapRow(row, n), END.mapRow(row, n), OPENED.mapRow(row, n)))
                 .list();
         List<UUID> ids = rows.stream().map(it -> it.start().id()).toList();
         Map<UUID, List<RollSeat>> rolls = ids.isEmpty() ? Map.of() : ReadOnce.read(new Rolls(ids), () -> rolls(rows));

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import org.hito.council.item.Item;
-import org.hito.council.round.CastBallot.Said;
+import org.hito.council.round.CastBallot.BallotContent;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.stereotype.Component;
@@ -127,7 +127,7 @@ public class RoundWriter {
     }
 
     /** Stores a secret ballot. Only the seat and the voter are stored in clear text; changing the vote leaves no trace. */
-    void putInSecret(Round round, RollSeat seat, Said said, Instant now) {
+    void putInSecret(Round round, RollSeat seat, BallotContent ballotContent, Instant now) {
         jdbc.update(
                 """
                 INSERT INTO council_ballot (round, seat, person, conditions, cast_at) VALUES (?, ?, ?, '[]', ?)
@@ -137,13 +137,13 @@ public class RoundWriter {
                 seat.seat(),
                 seat.voter(),
                 Timestamp.from(now));
-        sealed.put(round.id(), seat.seat(), json.writeValueAsString(said));
+        sealed.put(round.id(), seat.seat(), json.writeValueAsString(ballotContent));
     }
 
     /** Decrypts the secret ballots and returns them in random order, without the unreadable ones. */
-    List<Said> open(Round round) {
+    List<BallotContent> open(Round round) {
         return sealed.open(round.id()).stream()
-                .map(it -> json.readValue(it, Said.class))
+                .map(it -> json.readValue(it, BallotContent.class))
                 .toList();
     }
 

@@ -19,23 +19,23 @@ public class RoundsOfInitiative {
 
     private final RoundTable rounds;
     private final RoundWriter writer;
-    private final RoundToken token;
+    private final RoundProcess token;
     private final WorkingDays days;
-    private final CouncilTrail trail;
+    private final CouncilAuditWriter auditLog;
     private final Clock clock;
 
     RoundsOfInitiative(
             RoundTable rounds,
             RoundWriter writer,
-            RoundToken token,
+            RoundProcess token,
             WorkingDays days,
-            CouncilTrail trail,
+            CouncilAuditWriter auditLog,
             Clock clock) {
         this.rounds = rounds;
         this.writer = writer;
         this.token = token;
         this.days = days;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.clock = clock;
     }
 
@@ -59,7 +59,7 @@ public class RoundsOfInitiative {
         for (Round round : locked(initiative)) {
             round.withdraw(null, now);
             writer.end(round);
-            trail.withdrawn(round);
+            auditLog.withdrawn(round);
         }
         token.withdrawn(rounds.itemsOf(initiative));
     }
@@ -77,7 +77,7 @@ public class RoundsOfInitiative {
         Round round = rounds.lockLast(item).orElseThrow();
         round.withdraw(grounds, clock.instant());
         writer.end(round);
-        trail.takenBack(round);
+        auditLog.takenBack(round);
         token.withdrawn(List.of(item));
     }
 
@@ -93,7 +93,7 @@ public class RoundsOfInitiative {
         for (Round round : locked(event.initiative())) {
             Instant deadline = days.endOfDayFrom(round.deadline().plus(event.heldFor()));
             writer.moveDeadline(round.id(), deadline);
-            trail.deadlineMoved(round, deadline);
+            auditLog.deadlineMoved(round, deadline);
             token.deadlineMoved(round.item().id(), deadline);
         }
     }

@@ -25,18 +25,18 @@ import org.hito.platform.StateMoved;
         notice = "council.claim.dismissed")
 @Irreversible("confirm.rule-on-recusal")
 public class RuleOnRecusal
-        implements InputCommand<RuleOnRecusal.ClaimOnRound, SentRuling, None>,
+        implements InputCommand<RuleOnRecusal.ClaimOnRound, RecusalRulingRequest, None>,
                 SubjectLoader<RuleOnRecusal.ClaimOnRound> {
 
     private final RoundWriter writer;
-    private final SeatDone seatDone;
-    private final CouncilTrail trail;
-    private final RoundStandings standings;
+    private final RecusalFollowUp recusalFollowUp;
+    private final CouncilAuditWriter auditLog;
+    private final RoundContextLoader standings;
 
-    RuleOnRecusal(RoundWriter writer, SeatDone seatDone, CouncilTrail trail, RoundStandings standings) {
+    RuleOnRecusal(RoundWriter writer, RecusalFollowUp recusalFollowUp, CouncilAuditWriter auditLog, RoundContextLoader standings) {
         this.writer = writer;
-        this.seatDone = seatDone;
-        this.trail = trail;
+        this.recusalFollowUp = recusalFollowUp;
+        this.auditLog = auditLog;
         this.standings = standings;
     }
 
@@ -72,7 +72,7 @@ public class RuleOnRecusal
     public Permission permission(ClaimOnRound subject) {
         RoundContext context = subject.context();
         Optional<Claimed> forAnother = subject.find()
-                .filter(it -> !Rulers.on(context, it.seat(), it.claim().claimedBy())
+                .filter(it -> !RecusalArbiters.on(context, it.seat(), it.claim().claimedBy())
                         .equals(Optional.of(context.reader().person())));
         return Permission.granted()
                 .unless(forAnother.isPresent(), () -> new NotAllowed("problem.not-the-one-who-rules"));
@@ -90,12 +90,12 @@ public class RuleOnRecusal
     }
 
     @Override
-    public None execute(ClaimOnRound subject, SentRuling input, InputCheck check) {
-        boolean upheld = check.choice("ruling", input.ruling(), SentRuling.Choice.values()) == SentRuling.Choice.UPHELD;
+    public None execute(ClaimOnRound subject, RecusalRulingRequest input, InputCheck check) {
+        boolean upheld = check.choice("ruling", input.ruling(), RecusalRulingRequest.Choice.values()) == RecusalRulingRequest.Choice.UPHELD;
         String reasons = check.grounds(input.grounds());
         check.validate();
         Round round = subject.context().round();
-        RoundStanding reader = subject.context().reader();
+        RoundPermissions reader = subject.context().reader();
         Claimed claimed = subject.find().orElseThrow();
         RecusalClaim.Ruling ruling = new RecusalClaim.Ruling(upheld, reader.person(), reasons, reader.now());
         RecusalClaim claim = claimed.claim().ruled(ruling);
@@ -106,9 +106,9 @@ public class RuleOnRecusal
             seat = round.put(seat.recused(recusal));
             writer.recuse(round, seat, recusal);
         }
-        trail.ruled(round, seat, claim, ruling);
+        auditLog.ruled(round, seat, claim, ruling);
         if (upheld) {
-            seatDone.afterRecusal(round, seat, reader.now());
+            recusalFollowUp.afterRecusal(round, seat, reader.now());
         }
         return None.NONE;
     }

@@ -26,9 +26,9 @@ public class SealedVotes {
     private record Row(String handle, byte[] content) {}
 
     private final JdbcClient jdbc;
-    private final SealKeys keys;
+    private final BallotKeyStore keys;
 
-    SealedVotes(JdbcClient jdbc, SealKeys keys) {
+    SealedVotes(JdbcClient jdbc, BallotKeyStore keys) {
         this.jdbc = jdbc;
         this.keys = keys;
     }
@@ -36,14 +36,14 @@ public class SealedVotes {
     /** Replaces the seat's previous ballot without leaving a trace. */
     public void put(UUID round, UUID seat, String said) {
         Idempotency.inputIsSecret();
-        Seal seal = keys.of(round).orElseGet(() -> begin(round));
-        String handle = seal.handle(seat);
+        BallotCipher ballotCipher = keys.of(round).orElseGet(() -> begin(round));
+        String handle = ballotCipher.handle(seat);
         jdbc.sql(
                         """
                         INSERT INTO council_sealed_vote (handle, round, content) VALUES (?, ?, ?)
                         ON CONFLICT (handle) DO UPDATE SET content = EXCLUDED.content
                         """)
-                .params(handle, round, seal.close(handle, said))
+                .params(handle, round, ballotCipher.encrypt(handle, said))
                 .update();
     }
 
@@ -51,7 +51,7 @@ public class SealedVotes {
      * Creates the vote's key. Fails if ballots exist already: their key is stored elsewhere, and with two keys nobody could
      * decrypt them all.
      */
-    private Seal begin(UUID round) {
+    private BallotCipher begin(UUID round) {
         boolean begun = jdbc.sql("SELECT EXISTS (SELECT 1 FROM council_sealed_vote WHERE round = ?)")
                 .param(round)
                 .query(Boolean.class)
@@ -64,21 +64,21 @@ public class SealedVotes {
 
     /** Removes the ballot of a seat that no longer votes. */
     public void remove(UUID round, UUID seat) {
-        keys.of(round).ifPresent(seal -> jdbc.sql("DELETE FROM council_sealed_vote WHERE handle = ?")
-                .param(seal.handle(seat))
+        keys.of(round).ifPresent(ballotCipher -> jdbc.sql("DELETE FROM council_sealed_vote WHERE handle = ?")
+                .param(ballotCipher.handle(seat))
                 .update());
     }
 
     /** Returns all ballots that can be decrypted, in random order. */
     public List<String> open(UUID round) {
-        Optional<Seal> seal = keys.of(round);
+        Optional<BallotCipher> seal = keys.of(round);
         List<String> opened = new ArrayList<>(jdbc
                 .sql("SELECT handle, content FROM council_sealed_vote WHERE round = ?")
                 .param(round)
                 .query((row, n) -> new Row(row.getString(1), row.getBytes(2)))
                 .list()
                 .stream()
-                .flatMap(it -> seal.flatMap(key -> key.open(it.handle(), it.content())).stream())
+                .flatMap(it -> seal.flatMap(key -> key.decrypt(it.handle(), it.content())).stream())
                 .toList());
         Collections.shuffle(opened, new SecureRandom());
         return opened;

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.hito.council.item.Item;
 import org.hito.council.round.Ballot.Way;
-import org.hito.council.round.CastBallot.Said;
+import org.hito.council.round.CastBallot.BallotContent;
 import org.hito.council.rule.Tally;
 import org.hito.platform.NotFound;
 import org.hito.platform.StateMoved;
@@ -30,8 +30,8 @@ public class SessionRounds {
     private final RoundAccess access;
     private final EndRound endRound;
     private final Consent consent;
-    private final RoundToken token;
-    private final CouncilTrail trail;
+    private final RoundProcess token;
+    private final CouncilAuditWriter auditLog;
     private final ApplicationEventPublisher events;
     private final Clock clock;
 
@@ -41,8 +41,8 @@ public class SessionRounds {
             RoundAccess access,
             EndRound endRound,
             Consent consent,
-            RoundToken token,
-            CouncilTrail trail,
+            RoundProcess token,
+            CouncilAuditWriter auditLog,
             ApplicationEventPublisher events,
             Clock clock) {
         this.rounds = rounds;
@@ -51,7 +51,7 @@ public class SessionRounds {
         this.endRound = endRound;
         this.consent = consent;
         this.token = token;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.events = events;
         this.clock = clock;
     }
@@ -60,7 +60,7 @@ public class SessionRounds {
     public void mustWait(UUID itemId) {
         Item item = rounds.item(itemId).orElseThrow(() -> new NotFound("problem.item-not-found"));
         Optional<Round> before = rounds.lockLast(itemId);
-        access.mustBeAtWork(item);
+        access.requireActiveInitiative(item);
         if (before.filter(round -> !round.held()).isPresent()) {
             throw new StateMoved("problem.item-not-waiting");
         }
@@ -83,7 +83,7 @@ public class SessionRounds {
         if (round.open()) {
             round.attend(sitting);
             writer.attend(round);
-            trail.attended(round);
+            auditLog.attended(round);
             Tally tally = round.tally();
             if (tally.present() < tally.quorumNeeded()) {
                 endRound.close(round, EndedBy.SESSION, null, now());
@@ -100,27 +100,27 @@ public class SessionRounds {
     /** Counts the votes; without a quorum the matter stays pending. */
     public void count(UUID id) {
         Round round = rounds.lock(id);
-        access.mustBeAtWork(round.item());
+        access.requireActiveInitiative(round.item());
         if (round.consentUntil() != null && !round.isOver(now())) {
             throw new StateMoved("problem.consent-open");
         }
-        EndedBy by = consent.given(round, now()) ? EndedBy.CONSENT : EndedBy.SESSION;
+        EndedBy by = consent.recordSilentBallots(round, now()) ? EndedBy.CONSENT : EndedBy.SESSION;
         endRound.close(round, by, null, now());
         token.roundClosed(round.item().id());
     }
 
     /** Records a person's vote by show of hands. The seat's task stays open, so that its holder can still vote differently. */
-    public void showHand(UUID id, UUID person, Said said) {
+    public void showHand(UUID id, UUID person, BallotContent ballotContent) {
         Round round = rounds.lock(id);
-        access.mustBeAtWork(round.item());
+        access.requireActiveInitiative(round.item());
         if (round.secret()) {
             throw new StateMoved("problem.secret-vote");
         }
-        Round.Cast cast = round.cast(person, said, Way.HAND, now());
+        Round.Cast cast = round.cast(person, ballotContent, Way.HAND, now());
         if (cast.changed()) {
             Ballot ballot = Objects.requireNonNull(cast.seat().ballot());
             writer.put(round, cast.seat(), ballot);
-            trail.shown(round, cast, ballot);
+            auditLog.castByHand(round, cast, ballot);
             Item item = round.item();
             events.publishEvent(new BallotCast(
                     round.id(), item.id(), item.initiative(), cast.seat().seat()));

@@ -42,12 +42,12 @@ import org.springframework.transaction.annotation.Transactional;
         may = "deadline",
         notice = "council.deadline.set",
         errors = CommandRoute.Errors.ALL)
-public class SetDeadline implements InputCommand<RoundContext, SentDeadline, None>, InlineEdit<RoundContext> {
+public class SetDeadline implements InputCommand<RoundContext, VoteDeadlineRequest, None>, InlineEdit<RoundContext> {
 
     private final RoundTable rounds;
     private final RoundWriter writer;
-    private final RoundToken token;
-    private final CouncilTrail trail;
+    private final RoundProcess token;
+    private final CouncilAuditWriter auditLog;
     private final CommunityCalendar calendar;
     private final WorkingDays days;
     private final Moments moments;
@@ -56,8 +56,8 @@ public class SetDeadline implements InputCommand<RoundContext, SentDeadline, Non
     SetDeadline(
             RoundTable rounds,
             RoundWriter writer,
-            RoundToken token,
-            CouncilTrail trail,
+            RoundProcess token,
+            CouncilAuditWriter auditLog,
             CommunityCalendar calendar,
             WorkingDays days,
             Moments moments,
@@ -65,7 +65,7 @@ public class SetDeadline implements InputCommand<RoundContext, SentDeadline, Non
         this.rounds = rounds;
         this.writer = writer;
         this.token = token;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.calendar = calendar;
         this.days = days;
         this.moments = moments;
@@ -105,7 +105,7 @@ public class SetDeadline implements InputCommand<RoundContext, SentDeadline, Non
     }
 
     @Override
-    public None execute(RoundContext context, SentDeadline input, InputCheck check) {
+    public None execute(RoundContext context, VoteDeadlineRequest input, InputCheck check) {
         LocalDate day = check.day("date", input.date());
         LocalTime time = check.optionalTime("time", input.time(), "17:00");
         String grounds = check.optionalGrounds(input.grounds());
@@ -139,7 +139,7 @@ public class SetDeadline implements InputCommand<RoundContext, SentDeadline, Non
 
     private void move(Round round, Instant deadline, @Nullable String grounds) {
         writer.moveDeadline(round.id(), deadline);
-        trail.deadlineSet(round, deadline, grounds);
+        auditLog.deadlineSet(round, deadline, grounds);
         token.deadlineMoved(round.item().id(), deadline);
     }
 

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
-import org.hito.council.item.ReaderScope;
+import org.hito.council.item.ItemVisibilitySql;
 import org.hito.platform.Rows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -35,12 +35,12 @@ public class UndecidedItems {
             WHERE i.initiative = ANY (:initiatives) AND i.hearing IS NULL
               AND (r.id IS NULL OR r.status = 'OPEN' OR r.status = 'HELD' AND r.resumed_at IS NULL) AND
             """
-                    + ReaderScope.over("r.id", "");
+                    + ItemVisibilitySql.visibleCondition("r.id", "");
 
     private final JdbcClient jdbc;
-    private final ReaderScope scope;
+    private final ItemVisibilitySql scope;
 
-    UndecidedItems(JdbcClient jdbc, ReaderScope scope) {
+    UndecidedItems(JdbcClient jdbc, ItemVisibilitySql scope) {
         this.jdbc = jdbc;
         this.scope = scope;
     }

@@ -26,8 +26,8 @@ class UpdateRolls {
     private final RoundWriter writer;
     private final ItemAuthors authors;
     private final WithdrawCandidates withdrawCandidates;
-    private final RoundToken token;
-    private final CouncilTrail trail;
+    private final RoundProcess token;
+    private final CouncilAuditWriter auditLog;
     private final Notices notices;
     private final ApplicationEventPublisher events;
 
@@ -36,8 +36,8 @@ class UpdateRolls {
             RoundWriter writer,
             ItemAuthors authors,
             WithdrawCandidates withdrawCandidates,
-            RoundToken token,
-            CouncilTrail trail,
+            RoundProcess token,
+            CouncilAuditWriter auditLog,
             Notices notices,
             ApplicationEventPublisher events) {
         this.rounds = rounds;
@@ -45,7 +45,7 @@ class UpdateRolls {
         this.authors = authors;
         this.withdrawCandidates = withdrawCandidates;
         this.token = token;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.notices = notices;
         this.events = events;
     }
@@ -97,13 +97,13 @@ class UpdateRolls {
     private void pass(Round round, RollSeat before, RollSeat after) {
         round.put(after);
         writer.pass(round, after);
-        trail.rollChanged(round, after);
+        auditLog.rollChanged(round, after);
         token.seatPassed(round.item().id(), after);
         List<UUID> newVoters = after.representatives().stream()
                 .filter(it -> !before.representatives().contains(it))
                 .toList();
         if (!newVoters.isEmpty()) {
-            events.publishEvent(new VotePassed(round.id(), round.item().id(), newVoters));
+            events.publishEvent(new VoteReassigned(round.id(), round.item().id(), newVoters));
         }
     }
 

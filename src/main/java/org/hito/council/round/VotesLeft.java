@@ -3,8 +3,8 @@ package org.hito.council.round;
 import java.util.function.Predicate;
 import org.hito.council.body.Position;
 import org.hito.council.rule.Outcome;
-import org.hito.council.rule.Reason;
-import org.hito.council.rule.SeatStanding;
+import org.hito.council.rule.RuleMessage;
+import org.hito.council.rule.SeatVoteState;
 import org.hito.council.rule.Tally;
 import org.hito.council.rule.TallyPolicy;
 import org.hito.council.rule.Vote;
@@ -23,7 +23,7 @@ public final class VotesLeft {
                 round.rule(),
                 round.call(),
                 round.roll().stream()
-                        .map(it -> new SeatStanding(
+                        .map(it -> new SeatVoteState(
                                 it.position() == Position.CHAIR,
                                 it.holder() != null,
                                 it.recused(),
@@ -38,21 +38,21 @@ public final class VotesLeft {
                         round.call(),
                         round.roll().stream()
                                 .map(it -> voting.test(it)
-                                        ? new SeatStanding(it.position() == Position.CHAIR, true, false, Vote.APPROVE)
-                                        : it.standing())
+                                        ? new SeatVoteState(it.position() == Position.CHAIR, true, false, Vote.APPROVE)
+                                        : it.tallyInput())
                                 .toList())
                 .outcome();
         return outcome == Outcome.APPROVED || outcome == Outcome.APPROVED_WITH_CONDITIONS;
     }
 
     /** Explains why an open written vote can no longer reach a quorum; null while it still can. */
-    public static @Nullable Reason missing(Round round) {
+    public static @Nullable RuleMessage missing(Round round) {
         if (!round.open() || round.call().inSession() || round.tally().quorum()) {
             return null;
         }
         Tally most = atMost(round, RollSeat::awaited);
         return most.quorum() || most.seats() == 0
                 ? null
-                : Reason.of("council.tally.quorum.lost", most.quorumNeeded(), most.cast());
+                : RuleMessage.of("council.tally.quorum.lost", most.quorumNeeded(), most.cast());
     }
 }

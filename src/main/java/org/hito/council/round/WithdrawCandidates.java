@@ -9,12 +9,12 @@ class WithdrawCandidates {
 
     private final ChairCandidates candidates;
     private final RoundWriter writer;
-    private final CouncilTrail trail;
+    private final CouncilAuditWriter auditLog;
 
-    WithdrawCandidates(ChairCandidates candidates, RoundWriter writer, CouncilTrail trail) {
+    WithdrawCandidates(ChairCandidates candidates, RoundWriter writer, CouncilAuditWriter auditLog) {
         this.candidates = candidates;
         this.writer = writer;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     /** The caller has locked the open round. Returns whether anybody was withdrawn. */
@@ -27,7 +27,7 @@ class WithdrawCandidates {
         }
         round.withdrawOptions(leaving);
         writer.withdrawOptions(round);
-        trail.candidatesWithdrawn(round, leaving);
+        auditLog.candidatesWithdrawn(round, leaving);
         return true;
     }
 }

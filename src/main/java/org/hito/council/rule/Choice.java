@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param places how many are chosen, and how many a ballot may mark
  * @param chairFrom the winner's first day as chair of the body, or null if this is not an election of the chair
  */
-public record Choice(List<Option> options, int places, ChosenBy by, Tie tie, @Nullable LocalDate chairFrom) {
+public record Choice(List<Option> options, int places, WinningRule by, TieBreak tie, @Nullable LocalDate chairFrom) {
 
     public static final int MOST_OPTIONS = 30;
 

@@ -26,19 +26,19 @@ public record ChoiceCount(Choice choice, List<Integer> withdrawn, Result result,
             Choice choice, List<Integer> withdrawn, CouncilRule rule, Tally counted, Collection<Marks> ballots) {
         int base = rule.majorityBase(counted);
         Result result = POLICY.count(choice, withdrawn, rule.threshold(), base, ballots);
-        return new ChoiceCount(choice, withdrawn, result, told(choice, result, counted));
+        return new ChoiceCount(choice, withdrawn, result, toTally(choice, result, counted));
     }
 
-    private static Tally told(Choice choice, Result result, Tally counted) {
-        List<Reason> reasons = new ArrayList<>(counted.reasons().subList(0, 1));
+    private static Tally toTally(Choice choice, Result result, Tally counted) {
+        List<RuleMessage> reasons = new ArrayList<>(counted.reasons().subList(0, 1));
         if (counted.cast() > 0) {
-            reasons.add(Reason.of("council.choice.so-far", votes(choice, result)));
+            reasons.add(RuleMessage.of("council.choice.so-far", votes(choice, result)));
         }
         if (counted.quorum()) {
             reasons.add(
                     result.chosen().isEmpty()
-                            ? Reason.of("council.choice.now.none")
-                            : Reason.of("council.choice.now", choice.named(result.chosen())));
+                            ? RuleMessage.of("council.choice.now.none")
+                            : RuleMessage.of("council.choice.now", choice.named(result.chosen())));
         }
         return new Tally(
                 counted.seats(),
@@ -89,23 +89,23 @@ public record ChoiceCount(Choice choice, List<Integer> withdrawn, Result result,
     }
 
     /** The sentences of a round that closes with this count. */
-    public List<Reason> verdict() {
+    public List<RuleMessage> verdict() {
         if (tally.outcome() == null) {
             return tally.verdict();
         }
-        List<Reason> reasons = new ArrayList<>();
+        List<RuleMessage> reasons = new ArrayList<>();
         reasons.add(
                 result.chosen().isEmpty()
-                        ? Reason.of("council.choice.none")
-                        : Reason.of("council.choice.chosen", choice.named(result.chosen())));
+                        ? RuleMessage.of("council.choice.none")
+                        : RuleMessage.of("council.choice.chosen", choice.named(result.chosen())));
         if (!withdrawn.isEmpty()) {
-            reasons.add(Reason.of("council.choice.withdrawn", choice.named(withdrawn)));
+            reasons.add(RuleMessage.of("council.choice.withdrawn", choice.named(withdrawn)));
         }
         if (!result.tied().isEmpty()) {
-            reasons.add(Reason.of("council.choice.tied", choice.named(result.tied())));
+            reasons.add(RuleMessage.of("council.choice.tied", choice.named(result.tied())));
         }
         reasons.add(
-                Reason.of("council.choice.votes", votes(choice, result), tally.count(Vote.ABSTAIN), tally.uncast()));
+                RuleMessage.of("council.choice.votes", votes(choice, result), tally.count(Vote.ABSTAIN), tally.uncast()));
         return reasons;
     }
 

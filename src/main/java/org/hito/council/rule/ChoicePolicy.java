@@ -34,7 +34,7 @@ public final class ChoicePolicy {
      * @param base the number of which the majority is a share
      */
     public Result count(
-            Choice choice, Collection<Integer> withdrawn, Measure majority, int base, Collection<Marks> ballots) {
+            Choice choice, Collection<Integer> withdrawn, VoteRequirement majority, int base, Collection<Marks> ballots) {
         List<Integer> votes = IntStream.rangeClosed(1, choice.options().size())
                 .map(option -> (int) ballots.stream()
                         .filter(it -> it.options().contains(option))
@@ -43,7 +43,7 @@ public final class ChoicePolicy {
                 .toList();
         List<Integer> able = IntStream.rangeClosed(1, votes.size())
                 .filter(it -> votes.get(it - 1) > 0 && !withdrawn.contains(it))
-                .filter(it -> choice.by() == ChosenBy.MOST_VOTES || majority.isMetBy(votes.get(it - 1), base))
+                .filter(it -> choice.by() == WinningRule.MOST_VOTES || majority.isMetBy(votes.get(it - 1), base))
                 .boxed()
                 .sorted(Comparator.comparing((Integer it) -> votes.get(it - 1)).reversed())
                 .toList();
@@ -54,7 +54,7 @@ public final class ChoicePolicy {
                     able.stream().filter(it -> votes.get(it - 1) == most).toList();
             int left = choice.places() - chosen.size();
             if (equal.size() > left) {
-                List<Integer> broken = left > 0 && choice.tie() == Tie.CHAIR ? ofChair(equal, ballots) : List.of();
+                List<Integer> broken = left > 0 && choice.tie() == TieBreak.CHAIR ? ofChair(equal, ballots) : List.of();
                 boolean fits = broken.size() <= left;
                 chosen.addAll(fits ? broken : List.of());
                 return new Result(

@@ -28,11 +28,11 @@ import org.jspecify.annotations.Nullable;
  */
 public record CouncilRule(
         String pack,
-        Measure quorum,
+        VoteRequirement quorum,
         QuorumBy quorumBy,
         boolean writtenByAll,
-        @Nullable Measure secondCallQuorum,
-        Measure threshold,
+        @Nullable VoteRequirement secondCallQuorum,
+        VoteRequirement threshold,
         ThresholdBase thresholdOf,
         int minimumApprovals,
         @Nullable Integer maximumRejections,
@@ -69,11 +69,11 @@ public record CouncilRule(
     /** With elections and other choices at sessions only, and no secret ballot. */
     public CouncilRule(
             String pack,
-            Measure quorum,
+            VoteRequirement quorum,
             QuorumBy quorumBy,
             boolean writtenByAll,
-            @Nullable Measure secondCallQuorum,
-            Measure threshold,
+            @Nullable VoteRequirement secondCallQuorum,
+            VoteRequirement threshold,
             ThresholdBase thresholdOf,
             int minimumApprovals,
             @Nullable Integer maximumRejections,
@@ -110,7 +110,7 @@ public record CouncilRule(
      * The pack <i>simple</i> with custom shares. Only the body waives a condition; this is Hito's own choice, as the method
      * is silent on it.
      */
-    public CouncilRule(String pack, Measure quorum, Measure threshold, boolean tieBreakByChair, int workingDaysOpen) {
+    public CouncilRule(String pack, VoteRequirement quorum, VoteRequirement threshold, boolean tieBreakByChair, int workingDaysOpen) {
         this(
                 pack,
                 quorum,
@@ -160,11 +160,11 @@ public record CouncilRule(
             CouncilRule rule = of.rule();
             return new CouncilRule(
                     of.id(),
-                    quorum == null ? rule.quorum : Measure.of(quorum),
+                    quorum == null ? rule.quorum : VoteRequirement.of(quorum),
                     either(quorumBy, rule.quorumBy),
                     either(writtenByAll, rule.writtenByAll),
-                    secondCallQuorum == null ? rule.secondCallQuorum : Measure.of(secondCallQuorum),
-                    threshold == null ? rule.threshold : Measure.of(threshold),
+                    secondCallQuorum == null ? rule.secondCallQuorum : VoteRequirement.of(secondCallQuorum),
+                    threshold == null ? rule.threshold : VoteRequirement.of(threshold),
                     either(thresholdOf, rule.thresholdOf),
                     either(minimumApprovals, rule.minimumApprovals),
                     maximumRejections == null ? rule.maximumRejections : maximumRejections,
@@ -191,7 +191,7 @@ public record CouncilRule(
      * The rule for a secret vote: nothing is shown before the end, and the chair's ballot is unknown, so it cannot break a
      * tie.
      */
-    CouncilRule inSecret() {
+    CouncilRule forSecretVote() {
         return with(false, BallotsShown.AT_CLOSING, waitForAllPresent());
     }
 
@@ -248,30 +248,30 @@ public record CouncilRule(
     }
 
     /** The quorum that a call needs with this many filled, not recused seats. */
-    public int quorumOf(int seats, Call call) {
-        return writtenByAll && !call.inSession()
+    public int quorumOf(int seats, VoteCall voteCall) {
+        return writtenByAll && !voteCall.inSession()
                 ? Math.max(1, seats)
-                : quorumAt(call).fewest(seats);
+                : quorumAt(voteCall).fewest(seats);
     }
 
-    boolean hasQuorum(int count, int seats, Call call) {
-        return writtenByAll && !call.inSession()
+    boolean hasQuorum(int count, int seats, VoteCall voteCall) {
+        return writtenByAll && !voteCall.inSession()
                 ? seats > 0 && count == seats
-                : quorumAt(call).isMetBy(count, seats);
+                : quorumAt(voteCall).isMetBy(count, seats);
     }
 
-    private Measure quorumAt(Call call) {
-        return call.second() && secondCallQuorum != null ? secondCallQuorum : quorum;
+    private VoteRequirement quorumAt(VoteCall voteCall) {
+        return voteCall.second() && secondCallQuorum != null ? secondCallQuorum : quorum;
     }
 
     /** Describes the rule and its origin in sentences. */
-    public List<Reason> inWords() {
-        return RuleWords.of(this);
+    public List<RuleMessage> inWords() {
+        return RuleDescription.of(this);
     }
 
     /** Describes the rule as it applies to a secret vote. */
-    public List<Reason> inWordsOfSecretVote() {
-        return RuleWords.ofSecretVote(inSecret());
+    public List<RuleMessage> describeForSecretVote() {
+        return RuleDescription.ofSecretVote(forSecretVote());
     }
 
     /** Whether the rule differs from its pack. */

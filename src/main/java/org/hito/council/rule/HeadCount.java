@@ -1,7 +1,7 @@
 package org.hito.council.rule;
 
 /** A quorum or majority given as a fixed minimum number, whatever the size of the body. */
-public record HeadCount(int heads) implements Measure {
+public record HeadCount(int heads) implements VoteRequirement {
 
     static final int MOST = 999;
 

@@ -16,8 +16,8 @@ public final class SecretCount {
     private SecretCount() {}
 
     /** The tally before the end: how many have voted, and whether that is a quorum. It is settled once everyone has voted. */
-    public static Tally sealed(CouncilRule rule, Call call, Collection<SeatStanding> roll) {
-        Tally tally = POLICY.tally(rule, call, roll);
+    public static Tally sealed(CouncilRule rule, VoteCall voteCall, Collection<SeatVoteState> roll) {
+        Tally tally = POLICY.tally(rule, voteCall, roll);
         return new Tally(
                 tally.seats(),
                 tally.present(),
@@ -39,13 +39,13 @@ public final class SecretCount {
      *
      * @param votes one for each seat that has voted
      */
-    public static Tally opened(CouncilRule rule, Call call, Collection<SeatStanding> roll, List<Vote> votes) {
+    public static Tally opened(CouncilRule rule, VoteCall voteCall, Collection<SeatVoteState> roll, List<Vote> votes) {
         Iterator<Vote> next = votes.iterator();
         return POLICY.tally(
-                rule.inSecret(),
-                call,
+                rule.forSecretVote(),
+                voteCall,
                 roll.stream()
-                        .map(it -> new SeatStanding(
+                        .map(it -> new SeatVoteState(
                                 it.chair(),
                                 it.filled(),
                                 it.recused(),

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
  *
  * @param atLeast reaching it is enough, written {@code >=2/3}; otherwise it has to be exceeded
  */
-public record Share(int part, int whole, boolean atLeast) implements Measure {
+public record Share(int part, int whole, boolean atLeast) implements VoteRequirement {
 
     public static final Share HALF = new Share(1, 2, false);
 

@@ -32,7 +32,7 @@ public record Tally(
         @Nullable Outcome outcome,
         boolean settled,
         List<Prospect> prospects,
-        List<Reason> reasons) {
+        List<RuleMessage> reasons) {
 
     /**
      * Whether an outcome can still be reached.
@@ -45,18 +45,18 @@ public record Tally(
     public record Prospect(Outcome outcome, boolean possible, int needed, @Nullable Vote by) {}
 
     /** The sentences of a round that closes with this count. */
-    public List<Reason> verdict() {
+    public List<RuleMessage> verdict() {
         if (outcome == null) {
             return List.of(
                     seats == 0
-                            ? Reason.of("council.tally.no-seats")
+                            ? RuleMessage.of("council.tally.no-seats")
                             : byPresence
-                                    ? Reason.of("council.tally.lapsed.present", present, seats, quorumNeeded)
-                                    : Reason.of("council.tally.lapsed", cast, seats, quorumNeeded));
+                                    ? RuleMessage.of("council.tally.lapsed.present", present, seats, quorumNeeded)
+                                    : RuleMessage.of("council.tally.lapsed", cast, seats, quorumNeeded));
         }
         return List.of(
-                Reason.of("council.tally.closed." + outcome),
-                Reason.of(
+                RuleMessage.of("council.tally.closed." + outcome),
+                RuleMessage.of(
                         "council.tally.votes",
                         count(Vote.APPROVE),
                         count(Vote.APPROVE_WITH_CONDITIONS),
@@ -67,11 +67,11 @@ public record Tally(
     }
 
     /** The sentence for an agenda item without a quorum: too few were present, or too few of them voted. */
-    public List<Reason> withoutQuorum() {
+    public List<RuleMessage> withoutQuorum() {
         return List.of(
                 present < quorumNeeded
-                        ? Reason.of("council.tally.too-few-present", present, seats, quorumNeeded)
-                        : Reason.of("council.tally.too-few-voted", cast, seats, quorumNeeded));
+                        ? RuleMessage.of("council.tally.too-few-present", present, seats, quorumNeeded)
+                        : RuleMessage.of("council.tally.too-few-voted", cast, seats, quorumNeeded));
     }
 
     /**
@@ -79,8 +79,8 @@ public record Tally(
      *
      * @param why key of the sentence that explains this
      */
-    public List<Reason> quorumOnly(String why) {
-        return seats == 0 || !quorumPossible ? reasons : List.of(reasons.get(0), Reason.of(why));
+    public List<RuleMessage> quorumOnly(String why) {
+        return seats == 0 || !quorumPossible ? reasons : List.of(reasons.get(0), RuleMessage.of(why));
     }
 
     public int uncast() {

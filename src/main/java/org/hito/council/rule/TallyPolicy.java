@@ -14,38 +14,38 @@ import org.jspecify.annotations.Nullable;
 public final class TallyPolicy {
 
     /** Counts the first call of a written vote. */
-    public Tally tally(CouncilRule rule, Collection<SeatStanding> roll) {
-        return tally(rule, Call.WRITTEN, roll);
+    public Tally tally(CouncilRule rule, Collection<SeatVoteState> roll) {
+        return tally(rule, VoteCall.WRITTEN, roll);
     }
 
-    public Tally tally(CouncilRule rule, Call call, Collection<SeatStanding> roll) {
-        Count count = Count.of(roll);
-        Verdict verdict = new Verdict(rule, call);
-        boolean quorum = verdict.quorum(count);
-        boolean quorumPossible = verdict.quorumPossible(count);
-        boolean settled = verdict.isSettled(count);
-        Outcome outcome = quorum ? verdict.outcome(count) : null;
+    public Tally tally(CouncilRule rule, VoteCall voteCall, Collection<SeatVoteState> roll) {
+        BallotCount ballotCount = BallotCount.of(roll);
+        OutcomeCalculator outcomeCalculator = new OutcomeCalculator(rule, voteCall);
+        boolean quorum = outcomeCalculator.quorum(ballotCount);
+        boolean quorumPossible = outcomeCalculator.quorumPossible(ballotCount);
+        boolean settled = outcomeCalculator.isSettled(ballotCount);
+        Outcome outcome = quorum ? outcomeCalculator.outcome(ballotCount) : null;
         List<Prospect> prospects = Arrays.stream(Outcome.values())
-                .map(each -> prospect(verdict, count, each))
+                .map(each -> prospect(outcomeCalculator, ballotCount, each))
                 .toList();
-        int quorumNeeded = rule.quorumOf(count.seats(), call);
-        List<Reason> reasons = new ArrayList<>();
-        if (count.seats() == 0) {
-            reasons.add(Reason.of("council.tally.no-seats"));
+        int quorumNeeded = rule.quorumOf(ballotCount.seats(), voteCall);
+        List<RuleMessage> reasons = new ArrayList<>();
+        if (ballotCount.seats() == 0) {
+            reasons.add(RuleMessage.of("council.tally.no-seats"));
         } else if (!quorumPossible) {
-            reasons.add(Reason.of("council.tally.quorum.impossible", quorumNeeded, count.seats()));
+            reasons.add(RuleMessage.of("council.tally.quorum.impossible", quorumNeeded, ballotCount.seats()));
         } else {
-            reasons.add(quorum(rule, call, count, quorum, quorumNeeded - verdict.heads(count)));
+            reasons.add(quorum(rule, voteCall, ballotCount, quorum, quorumNeeded - outcomeCalculator.heads(ballotCount)));
             reasons.addAll(possible(rule, outcome, settled, prospects));
         }
         return new Tally(
-                count.seats(),
-                count.present(),
-                count.cast(),
-                count.valid(),
-                count.byVote(),
+                ballotCount.seats(),
+                ballotCount.present(),
+                ballotCount.cast(),
+                ballotCount.valid(),
+                ballotCount.byVote(),
                 quorumNeeded,
-                verdict.byPresence(),
+                outcomeCalculator.byPresence(),
                 quorum,
                 quorumPossible,
                 outcome,
@@ -54,14 +54,14 @@ public final class TallyPolicy {
                 List.copyOf(reasons));
     }
 
-    private static Prospect prospect(Verdict verdict, Count count, Outcome outcome) {
-        if (!verdict.isPossible(count, outcome)) {
+    private static Prospect prospect(OutcomeCalculator outcomeCalculator, BallotCount ballotCount, Outcome outcome) {
+        if (!outcomeCalculator.isPossible(ballotCount, outcome)) {
             return new Prospect(outcome, false, 0, null);
         }
         List<Vote> ways = outcome == Outcome.RETURNED ? List.of(Vote.RETURN, Vote.REJECT) : List.of(outcome.vote());
         for (Vote by : ways) {
-            for (int ballots = 0; ballots <= count.uncast(); ballots++) {
-                if (verdict.isSettledBy(ballots, by, count, outcome)) {
+            for (int ballots = 0; ballots <= ballotCount.uncast(); ballots++) {
+                if (outcomeCalculator.isSettledBy(ballots, by, ballotCount, outcome)) {
                     return new Prospect(outcome, true, ballots, by);
                 }
             }
@@ -69,43 +69,43 @@ public final class TallyPolicy {
         return new Prospect(outcome, true, 0, null);
     }
 
-    private static Reason quorum(CouncilRule rule, Call call, Count count, boolean quorum, int missing) {
-        if (call.inSession() && rule.quorumBy() == QuorumBy.PRESENCE) {
+    private static RuleMessage quorum(CouncilRule rule, VoteCall voteCall, BallotCount ballotCount, boolean quorum, int missing) {
+        if (voteCall.inSession() && rule.quorumBy() == QuorumBy.PRESENCE) {
             return quorum
-                    ? Reason.of("council.tally.quorum.present", count.present(), count.seats())
-                    : Reason.of("council.tally.quorum.absent", missing);
+                    ? RuleMessage.of("council.tally.quorum.present", ballotCount.present(), ballotCount.seats())
+                    : RuleMessage.of("council.tally.quorum.absent", missing);
         }
         return quorum
-                ? Reason.of("council.tally.quorum.reached", count.cast(), count.seats())
-                : Reason.of("council.tally.quorum.missing", missing);
+                ? RuleMessage.of("council.tally.quorum.reached", ballotCount.cast(), ballotCount.seats())
+                : RuleMessage.of("council.tally.quorum.missing", missing);
     }
 
-    private static List<Reason> possible(
+    private static List<RuleMessage> possible(
             CouncilRule rule, @Nullable Outcome outcome, boolean settled, List<Prospect> prospects) {
         if (settled && outcome != null) {
-            return List.of(Reason.of("council.tally.settled." + outcome));
+            return List.of(RuleMessage.of("council.tally.settled." + outcome));
         }
-        List<Reason> reasons = new ArrayList<>();
+        List<RuleMessage> reasons = new ArrayList<>();
         for (Prospect prospect : prospects) {
             reasons.add(sentence(rule, prospect));
         }
         if (outcome != null) {
-            reasons.add(Reason.of("council.tally.now." + outcome));
+            reasons.add(RuleMessage.of("council.tally.now." + outcome));
         }
         return reasons;
     }
 
-    private static Reason sentence(CouncilRule rule, Prospect prospect) {
+    private static RuleMessage sentence(CouncilRule rule, Prospect prospect) {
         Outcome outcome = prospect.outcome();
         if (!prospect.possible()) {
-            return Reason.of("council.tally.impossible." + outcome);
+            return RuleMessage.of("council.tally.impossible." + outcome);
         }
         if (prospect.by() == null) {
-            return Reason.of("council.tally.possible." + outcome);
+            return RuleMessage.of("council.tally.possible." + outcome);
         }
         Integer most = rule.maximumRejections();
         return prospect.by() != outcome.vote() && most != null
-                ? Reason.of("council.tally.blocked." + outcome, prospect.needed(), most)
-                : Reason.of("council.tally.needed." + outcome, prospect.needed());
+                ? RuleMessage.of("council.tally.blocked." + outcome, prospect.needed(), most)
+                : RuleMessage.of("council.tally.needed." + outcome, prospect.needed());
     }
 }

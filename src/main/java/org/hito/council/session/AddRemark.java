@@ -24,13 +24,13 @@ import org.springframework.transaction.annotation.Transactional;
         optionalBody = true,
         may = "remark",
         notice = "council.session.remarked")
-public class AddRemark implements InputCommand<SessionContext, SentWords, None> {
+public class AddRemark implements InputCommand<SessionContext, SessionTextRequest, None> {
 
     private static final int MAX_TEXT = 4_000;
 
     private final SessionAccess access;
     private final SessionWriter writer;
-    private final SessionTrail trail;
+    private final SessionAuditWriter auditLog;
     private final CurrentActor currentActor;
     private final Clock clock;
     private final Attendees attendees;
@@ -38,13 +38,13 @@ public class AddRemark implements InputCommand<SessionContext, SentWords, None> 
     AddRemark(
             SessionAccess access,
             SessionWriter writer,
-            SessionTrail trail,
+            SessionAuditWriter auditLog,
             CurrentActor currentActor,
             Clock clock,
             Attendees attendees) {
         this.access = access;
         this.writer = writer;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.currentActor = currentActor;
         this.clock = clock;
         this.attendees = attendees;
@@ -52,7 +52,7 @@ public class AddRemark implements InputCommand<SessionContext, SentWords, None> 
 
     @Override
     public Permission permission(SessionContext context) {
-        SessionStanding standing = context.standing();
+        SessionRoles standing = context.standing();
         boolean present = context.session().seats().stream()
                 .anyMatch(it -> it.present() && standing.person().equals(it.person()));
         return Permission.granted()
@@ -65,8 +65,8 @@ public class AddRemark implements InputCommand<SessionContext, SentWords, None> 
     }
 
     @Override
-    public None execute(SessionContext context, SentWords input, InputCheck check) {
-        SentWords fields = input.unwrap(check);
+    public None execute(SessionContext context, SessionTextRequest input, InputCheck check) {
+        SessionTextRequest fields = input.unwrap(check);
         String text = check.text("text", fields.text(), MAX_TEXT);
         UUID member = attendees.optional(context.session(), "member", fields.member(), check);
         check.validate();
@@ -89,6 +89,6 @@ public class AddRemark implements InputCommand<SessionContext, SentWords, None> 
     private void record(Session session, String text, @Nullable UUID member) {
         SessionRemark remark = new SessionRemark(currentActor.person(), clock.instant(), text, member, null);
         writer.remark(session.id(), remark);
-        trail.remarked(session, remark);
+        auditLog.remarked(session, remark);
     }
 }

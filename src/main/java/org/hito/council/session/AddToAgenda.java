@@ -10,7 +10,7 @@ import org.hito.command.None;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
 import org.hito.council.item.Item;
-import org.hito.council.session.ConveneSession.Plan.Other;
+import org.hito.council.session.ConveneSession.Plan.NewMatter;
 import org.hito.platform.Ids;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
@@ -32,14 +32,14 @@ import org.springframework.dao.DuplicateKeyException;
         optionalBody = true,
         may = "add",
         notice = "council.session.added")
-public class AddToAgenda implements InputCommand<SessionContext, SentPoint, None> {
+public class AddToAgenda implements InputCommand<SessionContext, AgendaPointRequest, None> {
 
     private static final int MAX_TITLE = 200;
     private static final int MAX_TEXT = 4_000;
 
     private final SessionWriter writer;
-    private final SessionTrail trail;
-    private final AgendaPoints points;
+    private final SessionAuditWriter auditLog;
+    private final AgendaBuilder points;
     private final NoticePeriod noticePeriod;
     private final Bodies bodies;
     private final Notices notices;
@@ -47,14 +47,14 @@ public class AddToAgenda implements InputCommand<SessionContext, SentPoint, None
 
     AddToAgenda(
             SessionWriter writer,
-            SessionTrail trail,
-            AgendaPoints points,
+            SessionAuditWriter auditLog,
+            AgendaBuilder points,
             NoticePeriod noticePeriod,
             Bodies bodies,
             Notices notices,
             ApplicationEventPublisher events) {
         this.writer = writer;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.points = points;
         this.noticePeriod = noticePeriod;
         this.bodies = bodies;
@@ -80,22 +80,22 @@ public class AddToAgenda implements InputCommand<SessionContext, SentPoint, None
     }
 
     @Override
-    public None execute(SessionContext context, SentPoint input, InputCheck check) {
+    public None execute(SessionContext context, AgendaPointRequest input, InputCheck check) {
         String item = input.item();
         List<UUID> items = item == null || item.isBlank() ? List.of() : List.of(Ids.of(item));
-        List<Other> others = items.isEmpty() ? List.of(newItem(input, check)) : List.of();
+        List<NewMatter> others = items.isEmpty() ? List.of(newItem(input, check)) : List.of();
         String urgency = check.optionalGrounds(input.grounds());
         check.validate();
         Session session = context.session();
         UUID id = session.id();
         Body body = bodies.get(session.body());
-        noticePeriod.mustBeKept(
+        noticePeriod.enforce(
                 body.rule(), session.planned(), context.standing().chairs(), urgency);
-        List<UUID> asked = points.asked(session.body(), session.secretary(), items);
+        List<UUID> asked = points.submitMinutesApprovals(session.body(), session.secretary(), items);
         List<Item> waiting = points.waiting(session.body(), asked);
-        points.putOff(asked, id, session.planned(), session.place());
-        List<AgendaPoints.Entry> all = Stream.concat(
-                        AgendaPoints.entries(waiting).stream(),
+        points.postpone(asked, id, session.planned(), session.place());
+        List<AgendaBuilder.Entry> all = Stream.concat(
+                        AgendaBuilder.entries(waiting).stream(),
                         points.added(session.body(), session.secretary(), others).stream())
                 .toList();
         List<AgendaPoint> added = points.from(session.agenda().size() + 1, all);
@@ -105,14 +105,14 @@ public class AddToAgenda implements InputCommand<SessionContext, SentPoint, None
             throw new StateMoved("problem.item-on-agenda");
         }
         writer.revised(id);
-        added.forEach(point -> trail.added(session, point, urgency));
-        SessionTold.put(notices, session, body.name(), "council.session-agenda-changed");
+        added.forEach(point -> auditLog.added(session, point, urgency));
+        SessionNotifications.put(notices, session, body.name(), "council.session-agenda-changed");
         events.publishEvent(new SessionAgendaChanged(id, session.body()));
         return None.NONE;
     }
 
-    private static Other newItem(SentPoint input, InputCheck check) {
-        return new Other(
+    private static NewMatter newItem(AgendaPointRequest input, InputCheck check) {
+        return new NewMatter(
                 check.line("title", input.title(), MAX_TITLE),
                 check.text("text", input.text(), MAX_TEXT),
                 Boolean.TRUE.equals(input.onlyInSession()),

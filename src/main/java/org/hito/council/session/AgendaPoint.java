@@ -91,7 +91,7 @@ public record AgendaPoint(
     }
 
     /** Returns a copy whose number is its position, as items are counted once the session is over. */
-    AgendaPoint told() {
+    AgendaPoint renumbered() {
         return with(place(), slot);
     }
 

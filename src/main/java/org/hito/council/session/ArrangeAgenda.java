@@ -44,22 +44,22 @@ import org.springframework.core.annotation.Order;
         may = "arrange",
         notice = "council.agenda.arranged",
         errors = CommandRoute.Errors.ALL)
-public class ArrangeAgenda implements InputCommand<SessionContext, SentAgenda, None>, InlineEdit<SessionContext> {
+public class ArrangeAgenda implements InputCommand<SessionContext, AgendaOrderRequest, None>, InlineEdit<SessionContext> {
 
     /** @param secret null leaves the kind of vote unchanged */
     private record Wanted(
             int number, @Nullable String presenter, @Nullable Integer minutes, @Nullable Boolean secret) {}
 
     private final SessionWriter writer;
-    private final SessionTrail trail;
+    private final SessionAuditWriter auditLog;
     private final AgendaItems items;
     private final ItemTitles titles;
     private final MessageSource messages;
 
     ArrangeAgenda(
-            SessionWriter writer, SessionTrail trail, AgendaItems items, ItemTitles titles, MessageSource messages) {
+            SessionWriter writer, SessionAuditWriter auditLog, AgendaItems items, ItemTitles titles, MessageSource messages) {
         this.writer = writer;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.items = items;
         this.titles = titles;
         this.messages = messages;
@@ -111,7 +111,7 @@ public class ArrangeAgenda implements InputCommand<SessionContext, SentAgenda, N
     }
 
     @Override
-    public None execute(SessionContext context, SentAgenda input, InputCheck check) {
+    public None execute(SessionContext context, AgendaOrderRequest input, InputCheck check) {
         List<Wanted> wanted = read(input, check);
         check.validate();
         Session session = context.session();
@@ -127,19 +127,19 @@ public class ArrangeAgenda implements InputCommand<SessionContext, SentAgenda, N
         }
         wanted.forEach(it -> vote(session.point(it.number()), it.secret()));
         writer.arrange(session.id(), agenda);
-        trail.arranged(session, agenda);
+        auditLog.arranged(session, agenda);
         return None.NONE;
     }
 
     @Override
-    public SentAgenda fromPage(Target target) {
-        return new SentAgenda(
-                TypedSlot.all(target).stream().map(TypedSlot::parse).toList(), null);
+    public AgendaOrderRequest fromPage(Target target) {
+        return new AgendaOrderRequest(
+                AgendaRowInput.all(target).stream().map(AgendaRowInput::parse).toList(), null);
     }
 
-    private static List<Wanted> read(SentAgenda input, InputCheck check) {
+    private static List<Wanted> read(AgendaOrderRequest input, InputCheck check) {
         List<Wanted> wanted = new ArrayList<>();
-        for (SentAgenda.SentSlot point : Objects.requireNonNullElse(input.points(), List.<SentAgenda.SentSlot>of())) {
+        for (AgendaOrderRequest.SlotRequest point : Objects.requireNonNullElse(input.points(), List.<AgendaOrderRequest.SlotRequest>of())) {
             String row = "points[" + wanted.size() + "].";
             if (point.number() == null) {
                 check.add(FieldError.of(row + "number", "required"));
@@ -155,7 +155,7 @@ public class ArrangeAgenda implements InputCommand<SessionContext, SentAgenda, N
 
     private void vote(AgendaPoint point, @Nullable Boolean secret) {
         if (secret != null && !point.heard() && point.status() == AgendaStatus.WAITING) {
-            items.inSecret(point.item(), secret);
+            items.changeSecrecy(point.item(), secret);
         }
     }
 

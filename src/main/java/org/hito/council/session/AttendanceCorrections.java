@@ -52,7 +52,7 @@ public class AttendanceCorrections {
 
     private final SessionTable table;
     private final SessionWriter writer;
-    private final SessionTrail trail;
+    private final SessionAuditWriter auditLog;
     private final RoundList rounds;
     private final SessionOfficers officers;
     private final CommunityCalendar calendar;
@@ -63,7 +63,7 @@ public class AttendanceCorrections {
     AttendanceCorrections(
             SessionTable table,
             SessionWriter writer,
-            SessionTrail trail,
+            SessionAuditWriter auditLog,
             RoundList rounds,
             SessionOfficers officers,
             CommunityCalendar calendar,
@@ -72,7 +72,7 @@ public class AttendanceCorrections {
             Clock clock) {
         this.table = table;
         this.writer = writer;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.rounds = rounds;
         this.officers = officers;
         this.calendar = calendar;
@@ -83,12 +83,12 @@ public class AttendanceCorrections {
 
     /** The stored values of the form that corrects one period of a seat. */
     public List<EditField> fields(UUID session, Target posted) {
-        List<Stay> stays = table.get(session).seats().stream()
+        List<AttendancePeriod> stays = table.get(session).seats().stream()
                 .filter(it -> it.seat().toString().equals(posted.parameter("seat")))
-                .flatMap(it -> it.sat().stream())
+                .flatMap(it -> it.attendancePeriods().stream())
                 .toList();
         String number = Objects.requireNonNullElse(posted.parameter("stay"), "1");
-        Optional<Stay> stay = IntStream.range(0, stays.size())
+        Optional<AttendancePeriod> stay = IntStream.range(0, stays.size())
                 .filter(i -> number.equals(String.valueOf(i + 1)))
                 .mapToObj(stays::get)
                 .findFirst();
@@ -97,16 +97,16 @@ public class AttendanceCorrections {
                 EditField.choice(
                         "mode",
                         "council.session.attendance",
-                        stay.map(Stay::choice).orElse(AttendanceChoice.ABSENT),
+                        stay.map(AttendancePeriod::choice).orElse(AttendanceChoice.ABSENT),
                         "AttendanceChoice"),
                 EditField.of(
                         "arrived",
                         "council.attendance.arrived",
-                        stay.map(Stay::from).map(time).orElse(null)),
+                        stay.map(AttendancePeriod::from).map(time).orElse(null)),
                 EditField.of(
                         "left",
                         "council.attendance.left",
-                        stay.map(Stay::until).map(time).orElse(null)),
+                        stay.map(AttendancePeriod::until).map(time).orElse(null)),
                 EditField.of("replacement", "council.attendance.replacement", null),
                 EditField.of("grounds", "council.grounds", null));
     }
@@ -120,7 +120,7 @@ public class AttendanceCorrections {
                 .findFirst()
                 .orElseThrow(() -> new NotFound("problem.seat-not-found"));
         SessionSeat after = before.withStays(stays(session, before, correction));
-        if (after.sat().equals(before.sat())) {
+        if (after.attendancePeriods().equals(before.attendancePeriods())) {
             throw StateMoved.slip("problem.attendance-unchanged");
         }
         List<SessionSeat> seats = session.seats().stream()
@@ -141,15 +141,15 @@ public class AttendanceCorrections {
                         correction.grounds(),
                         corrected(before, after, correction),
                         correction.choice()));
-        trail.attendanceCorrected(session, before, after, seats, correction.grounds());
+        auditLog.attendanceCorrected(session, before, after, seats, correction.grounds());
     }
 
     /** Whom the note names: the person whose period it was or, where a substitute attended, the holder. */
     private static UUID corrected(SessionSeat before, SessionSeat after, Correction correction) {
         boolean absent = correction.choice() == AttendanceChoice.ABSENT;
-        List<Stay> others = (absent ? after : before).sat();
-        Stay changed = (absent ? before : after)
-                .sat().stream().filter(it -> !others.contains(it)).findFirst().orElse(null);
+        List<AttendancePeriod> others = (absent ? after : before).attendancePeriods();
+        AttendancePeriod changed = (absent ? before : after)
+                .attendancePeriods().stream().filter(it -> !others.contains(it)).findFirst().orElse(null);
         if (changed == null) {
             return Objects.requireNonNull(after.person());
         }
@@ -174,17 +174,17 @@ public class AttendanceCorrections {
         }
     }
 
-    private List<Stay> stays(Session session, SessionSeat seat, Correction correction) {
+    private List<AttendancePeriod> stays(Session session, SessionSeat seat, Correction correction) {
         Integer number = correction.stay();
-        if (number != null && (number < 1 || number > seat.sat().size())) {
+        if (number != null && (number < 1 || number > seat.attendancePeriods().size())) {
             throw new BadInput("problem.attendance-period-unknown");
         }
-        List<Stay> stays = new ArrayList<>(number == null ? List.of() : seat.sat());
-        Stay replaced = number == null ? null : stays.remove(number - 1);
+        List<AttendancePeriod> stays = new ArrayList<>(number == null ? List.of() : seat.attendancePeriods());
+        AttendancePeriod replaced = number == null ? null : stays.remove(number - 1);
         if (correction.choice() != AttendanceChoice.ABSENT) {
             stays.add(stay(session, seat, replaced, correction));
         }
-        stays.sort(Comparator.comparing(Stay::from));
+        stays.sort(Comparator.comparing(AttendancePeriod::from));
         for (int i = 1; i < stays.size(); i++) {
             Instant left = stays.get(i - 1).until();
             if (left == null || left.isAfter(stays.get(i).from())) {
@@ -194,28 +194,28 @@ public class AttendanceCorrections {
         return stays;
     }
 
-    private Stay stay(Session session, SessionSeat seat, @Nullable Stay replaced, Correction correction) {
+    private AttendancePeriod stay(Session session, SessionSeat seat, @Nullable AttendancePeriod replaced, Correction correction) {
         Instant started = Objects.requireNonNull(session.started());
         Instant ended = Objects.requireNonNull(session.ended());
         Instant from = correction.arrived() == null
                 ? started
-                : moment(correction.arrived(), started, seat.sat().stream().map(Stay::from));
+                : moment(correction.arrived(), started, seat.attendancePeriods().stream().map(AttendancePeriod::from));
         Instant until = correction.left() == null
                 ? null
-                : moment(correction.left(), started, seat.sat().stream().flatMap(it -> Stream.ofNullable(it.until())));
+                : moment(correction.left(), started, seat.attendancePeriods().stream().flatMap(it -> Stream.ofNullable(it.until())));
         if (from.isAfter(ended) || (until != null && (until.isBefore(from) || until.isAfter(ended)))) {
             throw new BadInput("problem.attendance-times", moments.time(started), moments.time(ended));
         }
         AttendanceChoice choice = correction.choice();
         boolean substitute = choice.bySubstitute();
         if (replaced != null && substitute == (replaced.mode() == AttendanceMode.SUBSTITUTE)) {
-            return Stay.of(choice, replaced.person(), from, until, replaced.represents());
+            return AttendancePeriod.of(choice, replaced.person(), from, until, replaced.represents());
         }
         UUID person = substitute ? seat.substitute() : seat.holder();
         if (person == null) {
             throw new StateMoved("problem.cannot-attend." + choice.mode(), seat.institution());
         }
-        return Stay.of(choice, person, from, until, seat.holder());
+        return AttendancePeriod.of(choice, person, from, until, seat.holder());
     }
 
     /** A time that was not changed keeps its recorded seconds. A time before the start means the next day. */

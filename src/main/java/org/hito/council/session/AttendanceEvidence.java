@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import org.hito.council.round.Ballot;
 import org.hito.council.round.EndedBy;
-import org.hito.council.round.InRoom;
+import org.hito.council.round.PresenceQuorum;
 import org.hito.council.round.Round;
 import org.hito.council.rule.Outcome;
 import org.jspecify.annotations.Nullable;
@@ -18,9 +18,9 @@ public final class AttendanceEvidence {
     /** Updates who was present at the count in this copy of the round. The stored round does not change. */
     public static void recount(Round round, List<SessionSeat> seats) {
         Instant counted = Objects.requireNonNullElse(round.end().at(), round.openedAt());
-        InRoom.recount(round, rolled -> seats.stream()
+        PresenceQuorum.recount(round, rolled -> seats.stream()
                 .filter(it -> it.seat().equals(rolled.seat()))
-                .flatMap(it -> it.sat().stream())
+                .flatMap(it -> it.attendancePeriods().stream())
                 .filter(it -> it.covers(counted))
                 // Somebody who came or left at the very moment of the count stays as recorded.
                 .anyMatch(it -> rolled.attending()
@@ -31,15 +31,15 @@ public final class AttendanceEvidence {
     static boolean keepsBallot(Round round, SessionSeat seat) {
         return round.roll().stream()
                 .filter(it -> it.seat().equals(seat.seat()) && it.hasCast())
-                .allMatch(rolled -> seat.sat().stream()
+                .allMatch(rolled -> seat.attendancePeriods().stream()
                         .anyMatch(it -> it.person().equals(rolled.voter()) && couldCast(it, rolled.ballot(), round)));
     }
 
-    private static boolean couldCast(Stay stay, @Nullable Ballot ballot, Round round) {
+    private static boolean couldCast(AttendancePeriod attendancePeriod, @Nullable Ballot ballot, Round round) {
         return ballot == null
-                ? stay.overlaps(
+                ? attendancePeriod.overlaps(
                         round.openedAt(), Objects.requireNonNullElse(round.end().at(), round.openedAt()))
-                : stay.covers(Objects.requireNonNullElse(ballot.changedAt(), ballot.castAt()));
+                : attendancePeriod.covers(Objects.requireNonNullElse(ballot.changedAt(), ballot.castAt()));
     }
 
     /** The point still has, or still lacks, its quorum and its majority. Recounts this copy of the round. */
@@ -60,7 +60,7 @@ public final class AttendanceEvidence {
     }
 
     private static boolean hasQuorum(Round round) {
-        return InRoom.of(round) >= round.tally().quorumNeeded();
+        return PresenceQuorum.of(round) >= round.tally().quorumNeeded();
     }
 
     /** The quorum for starting early is everybody. */

@@ -27,7 +27,7 @@ public class Attendees {
         Optional<UUID> attendee = people.findByUsername(username.strip())
                 .map(PersonView::id)
                 .filter(id -> session.seats().stream()
-                        .flatMap(it -> it.sat().stream())
+                        .flatMap(it -> it.attendancePeriods().stream())
                         .anyMatch(it -> it.person().equals(id)));
         if (attendee.isEmpty()) {
             check.add(FieldError.of(field, "option"));

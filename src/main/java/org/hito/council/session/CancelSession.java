@@ -30,11 +30,11 @@ import org.springframework.core.annotation.Order;
         may = "cancel",
         notice = "council.session.cancelled")
 @Irreversible("confirm.cancel-session")
-public class CancelSession implements InputCommand<SessionContext, SentWords, None> {
+public class CancelSession implements InputCommand<SessionContext, SessionTextRequest, None> {
 
     private final SessionWriter writer;
-    private final SessionToken token;
-    private final SessionTrail trail;
+    private final SessionProcess token;
+    private final SessionAuditWriter auditLog;
     private final AgendaItems items;
     private final Bodies bodies;
     private final Notices notices;
@@ -44,8 +44,8 @@ public class CancelSession implements InputCommand<SessionContext, SentWords, No
 
     CancelSession(
             SessionWriter writer,
-            SessionToken token,
-            SessionTrail trail,
+            SessionProcess token,
+            SessionAuditWriter auditLog,
             AgendaItems items,
             Bodies bodies,
             Notices notices,
@@ -54,7 +54,7 @@ public class CancelSession implements InputCommand<SessionContext, SentWords, No
             Clock clock) {
         this.writer = writer;
         this.token = token;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.items = items;
         this.bodies = bodies;
         this.notices = notices;
@@ -74,17 +74,17 @@ public class CancelSession implements InputCommand<SessionContext, SentWords, No
     }
 
     @Override
-    public None execute(SessionContext context, SentWords input, InputCheck check) {
+    public None execute(SessionContext context, SessionTextRequest input, InputCheck check) {
         String grounds = check.grounds(input.unwrap(check).grounds());
         check.validate();
         Session session = context.session();
         UUID id = session.id();
         Instant now = clock.instant();
         writer.end(id, SessionStatus.CANCELLED, currentActor.person(), grounds, now);
-        trail.cancelled(session, grounds, now);
+        auditLog.cancelled(session, grounds, now);
         session.waiting().forEach(it -> writer.leftOut(id, it.number(), null));
-        items.goOnWithout(id, session.waiting().stream().map(AgendaPoint::item).toList());
-        SessionTold.put(notices, session, bodies.get(session.body()).name(), "council.session-cancelled");
+        items.resumePostponed(id, session.waiting().stream().map(AgendaPoint::item).toList());
+        SessionNotifications.put(notices, session, bodies.get(session.body()).name(), "council.session-cancelled");
         events.publishEvent(new SessionCancelled(id, session.body()));
         token.cancelled(id);
         return None.NONE;

@@ -35,14 +35,14 @@ import org.springframework.transaction.annotation.Transactional;
         may = "close",
         notice = "council.session.closed")
 @Irreversible("confirm.close-session")
-public class CloseSession implements InputCommand<SessionContext, SentWords, None>, SubjectLoader<SessionContext> {
+public class CloseSession implements InputCommand<SessionContext, SessionTextRequest, None>, SubjectLoader<SessionContext> {
 
     private final SessionAccess access;
     private final SessionTable table;
     private final SessionWriter writer;
     private final CountPoint countPoint;
-    private final SessionToken token;
-    private final SessionTrail trail;
+    private final SessionProcess token;
+    private final SessionAuditWriter auditLog;
     private final AgendaItems items;
     private final Notices notices;
     private final ApplicationEventPublisher events;
@@ -55,8 +55,8 @@ public class CloseSession implements InputCommand<SessionContext, SentWords, Non
             SessionTable table,
             SessionWriter writer,
             CountPoint countPoint,
-            SessionToken token,
-            SessionTrail trail,
+            SessionProcess token,
+            SessionAuditWriter auditLog,
             AgendaItems items,
             Notices notices,
             ApplicationEventPublisher events,
@@ -68,7 +68,7 @@ public class CloseSession implements InputCommand<SessionContext, SentWords, Non
         this.writer = writer;
         this.countPoint = countPoint;
         this.token = token;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.items = items;
         this.notices = notices;
         this.events = events;
@@ -117,7 +117,7 @@ public class CloseSession implements InputCommand<SessionContext, SentWords, Non
     }
 
     @Override
-    public None execute(SessionContext context, SentWords input, InputCheck check) {
+    public None execute(SessionContext context, SessionTextRequest input, InputCheck check) {
         input.unwrap(check);
         check.validate();
         close(context.session());
@@ -141,8 +141,8 @@ public class CloseSession implements InputCommand<SessionContext, SentWords, Non
         items.toWrittenVote(waiting.stream().map(AgendaPoint::item).toList());
         Instant now = clock.instant();
         writer.end(id, SessionStatus.CLOSED, currentActor.person(), null, now);
-        trail.closed(table.get(id));
-        SessionTold.over(notices, id);
+        auditLog.closed(table.get(id));
+        SessionNotifications.withdraw(notices, id);
         events.publishEvent(new SessionClosed(id, session.body(), now));
     }
 }

@@ -9,7 +9,7 @@ import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
 import org.hito.council.item.Item;
 import org.hito.council.round.AgendaItems;
-import org.hito.council.session.AgendaPoints.Entry;
+import org.hito.council.session.AgendaBuilder.Entry;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.StateMoved;
 import org.hito.workflow.task.Notices;
@@ -28,14 +28,14 @@ public class ConveneSession {
 
     private final SessionWriter writer;
     private final SessionAccess access;
-    private final SessionToken token;
-    private final SessionTrail trail;
+    private final SessionProcess token;
+    private final SessionAuditWriter auditLog;
     private final Bodies bodies;
     private final NoticePeriod noticePeriod;
     private final AgendaItems items;
-    private final AgendaPoints points;
+    private final AgendaBuilder points;
     private final Notices notices;
-    private final OwnWords words;
+    private final SessionTexts words;
     private final ApplicationEventPublisher events;
     private final CurrentActor currentActor;
     private final Clock clock;
@@ -43,21 +43,21 @@ public class ConveneSession {
     ConveneSession(
             SessionWriter writer,
             SessionAccess access,
-            SessionToken token,
-            SessionTrail trail,
+            SessionProcess token,
+            SessionAuditWriter auditLog,
             Bodies bodies,
             NoticePeriod noticePeriod,
             AgendaItems items,
-            AgendaPoints points,
+            AgendaBuilder points,
             Notices notices,
-            OwnWords words,
+            SessionTexts words,
             ApplicationEventPublisher events,
             CurrentActor currentActor,
             Clock clock) {
         this.writer = writer;
         this.access = access;
         this.token = token;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.bodies = bodies;
         this.noticePeriod = noticePeriod;
         this.items = items;
@@ -86,7 +86,7 @@ public class ConveneSession {
             String place,
             String notice,
             List<UUID> items,
-            List<Other> others,
+            List<NewMatter> others,
             @Nullable String urgency,
             boolean anyOther,
             SessionType type) {
@@ -101,7 +101,7 @@ public class ConveneSession {
                 String place,
                 String notice,
                 List<UUID> items,
-                List<Other> others) {
+                List<NewMatter> others) {
             this(
                     body,
                     secretary,
@@ -128,7 +128,7 @@ public class ConveneSession {
          * @param minutes its planned duration, or null
          * @param secret the ballots are secret
          */
-        public record Other(
+        public record NewMatter(
                 String title,
                 String text,
                 boolean onlyInSession,
@@ -140,7 +140,7 @@ public class ConveneSession {
                 boolean secret) {
 
             /** With an open vote, or none. */
-            public Other(
+            public NewMatter(
                     String title,
                     String text,
                     boolean onlyInSession,
@@ -152,16 +152,16 @@ public class ConveneSession {
                 this(title, text, onlyInSession, heard, before, last, presenter, minutes, false);
             }
 
-            public Other(String title, String text, boolean onlyInSession) {
+            public NewMatter(String title, String text, boolean onlyInSession) {
                 this(title, text, onlyInSession, false, false, false, null, null);
             }
 
-            public Other(String title, String text) {
+            public NewMatter(String title, String text) {
                 this(title, text, false);
             }
 
-            Other withoutVote() {
-                return new Other(title, text, true, true, before, last, presenter, minutes, false);
+            NewMatter withoutVote() {
+                return new NewMatter(title, text, true, true, before, last, presenter, minutes, false);
             }
         }
     }
@@ -173,17 +173,17 @@ public class ConveneSession {
         if (access.presides(plan.body(), plan.secretary())) {
             throw new StateMoved("problem.secretary-presides");
         }
-        noticePeriod.mustBeKept(body.rule(), plan.planned(), access.chairs(body.id()), plan.urgency());
+        noticePeriod.enforce(body.rule(), plan.planned(), access.chairs(body.id()), plan.urgency());
         UUID id = UUID.randomUUID();
-        List<UUID> asked = points.asked(plan.body(), plan.secretary(), plan.items());
+        List<UUID> asked = points.submitMinutesApprovals(plan.body(), plan.secretary(), plan.items());
         List<Item> waiting = points.waiting(plan.body(), asked);
         List<Item> minutes = points.minutes(waiting);
         List<Item> matters =
                 waiting.stream().filter(it -> !minutes.contains(it)).toList();
-        boolean secondCall = plan.others().stream().allMatch(Plan.Other::heard)
+        boolean secondCall = plan.others().stream().allMatch(Plan.NewMatter::heard)
                 && !matters.isEmpty()
                 && matters.stream().allMatch(it -> items.isSecondCall(it.id()));
-        points.putOff(asked, id, plan.planned(), plan.place());
+        points.postpone(asked, id, plan.planned(), plan.place());
         List<Entry> agenda = agenda(plan, minutes, matters);
         Session session = session(id, plan, noticePeriod.isLate(body.rule(), plan.planned()), secondCall, agenda);
         try {
@@ -191,8 +191,8 @@ public class ConveneSession {
         } catch (DuplicateKeyException taken) {
             throw new StateMoved("problem.item-on-agenda");
         }
-        trail.convened(session);
-        SessionTold.put(notices, session, body.name(), "council.session-convened");
+        auditLog.convened(session);
+        SessionNotifications.put(notices, session, body.name(), "council.session-convened");
         events.publishEvent(new SessionConvened(session.id(), session.body()));
         token.convened(session.id());
         return session.id();
@@ -200,16 +200,16 @@ public class ConveneSession {
 
     /** Orders the agenda: previous minutes, opening items, pending matters, other new items, and any other business. */
     private List<Entry> agenda(Plan plan, List<Item> minutes, List<Item> matters) {
-        List<Plan.Other> first =
-                plan.others().stream().filter(Plan.Other::before).toList();
-        List<Plan.Other> then = new ArrayList<>(plan.others());
+        List<Plan.NewMatter> first =
+                plan.others().stream().filter(Plan.NewMatter::before).toList();
+        List<Plan.NewMatter> then = new ArrayList<>(plan.others());
         then.removeAll(first);
         if (plan.anyOther()) {
             then.add(points.anyOther());
         }
-        List<Entry> agenda = new ArrayList<>(AgendaPoints.entries(minutes));
+        List<Entry> agenda = new ArrayList<>(AgendaBuilder.entries(minutes));
         agenda.addAll(points.added(plan.body(), plan.secretary(), first));
-        agenda.addAll(AgendaPoints.entries(matters));
+        agenda.addAll(AgendaBuilder.entries(matters));
         agenda.addAll(points.added(plan.body(), plan.secretary(), then));
         return agenda;
     }

@@ -35,8 +35,8 @@ public class CountPoint implements ButtonCommand<PointContext, None>, SubjectLoa
     private final SessionAccess access;
     private final SessionRounds rounds;
     private final SessionWriter writer;
-    private final SessionToken token;
-    private final SessionTrail trail;
+    private final SessionProcess token;
+    private final SessionAuditWriter auditLog;
     private final AgendaItems items;
     private final PointContext.Loader points;
 
@@ -44,22 +44,22 @@ public class CountPoint implements ButtonCommand<PointContext, None>, SubjectLoa
             SessionAccess access,
             SessionRounds rounds,
             SessionWriter writer,
-            SessionToken token,
-            SessionTrail trail,
+            SessionProcess token,
+            SessionAuditWriter auditLog,
             AgendaItems items,
             PointContext.Loader points) {
         this.access = access;
         this.rounds = rounds;
         this.writer = writer;
         this.token = token;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.items = items;
         this.points = points;
     }
 
     @Override
     public Permission permission(PointContext context) {
-        SessionStanding standing = context.standing();
+        SessionRoles standing = context.standing();
         Round round = standing.voting();
         Permission voting = context.parent()
                 .organiser()
@@ -107,8 +107,8 @@ public class CountPoint implements ButtonCommand<PointContext, None>, SubjectLoa
     void count(Session session, AgendaPoint point) {
         if (point.heard()) {
             writer.ended(point.item(), AgendaStatus.DECIDED);
-            items.wasHeard(point.item());
-            trail.heard(session, point);
+            items.markNoted(point.item());
+            auditLog.noted(session, point);
             token.itemSettled(session.id());
         } else {
             rounds.count(Objects.requireNonNull(point.round()));

@@ -21,7 +21,7 @@ class DepartedSecretaries {
 
     private final SessionTable table;
     private final SessionAccess access;
-    private final SessionToken token;
+    private final SessionProcess token;
     private final Bodies bodies;
     private final Initiatives initiatives;
     private final People people;
@@ -30,7 +30,7 @@ class DepartedSecretaries {
     DepartedSecretaries(
             SessionTable table,
             SessionAccess access,
-            SessionToken token,
+            SessionProcess token,
             Bodies bodies,
             Initiatives initiatives,
             People people,

@@ -14,16 +14,16 @@ import org.hito.platform.Permission;
         operation = "attendant_invite",
         optionalBody = true,
         notice = "council.guest.invited")
-public class InviteGuest implements InputCommand<PointContext, SentAttendance, None> {
+public class InviteGuest implements InputCommand<PointContext, GuestOrApologyRequest, None> {
 
     private static final int MAX_NAME = 200;
 
-    private final SessionTrail trail;
-    private final Attendants attendants;
+    private final SessionAuditWriter auditLog;
+    private final GuestsAndApologies guestsAndApologies;
 
-    InviteGuest(SessionTrail trail, Attendants attendants) {
-        this.trail = trail;
-        this.attendants = attendants;
+    InviteGuest(SessionAuditWriter auditLog, GuestsAndApologies guestsAndApologies) {
+        this.auditLog = auditLog;
+        this.guestsAndApologies = guestsAndApologies;
     }
 
     @Override
@@ -41,11 +41,11 @@ public class InviteGuest implements InputCommand<PointContext, SentAttendance, N
     }
 
     @Override
-    public None execute(PointContext context, SentAttendance input, InputCheck check) {
+    public None execute(PointContext context, GuestOrApologyRequest input, InputCheck check) {
         String name = check.line("name", input.name(), MAX_NAME);
         check.validate();
-        attendants.invite(context.session().id(), context.point().number(), name);
-        trail.guest(context.session(), context.point(), name, "council.guest-invited");
+        guestsAndApologies.invite(context.session().id(), context.point().number(), name);
+        auditLog.guest(context.session(), context.point(), name, "council.guest-invited");
         return None.NONE;
     }
 }

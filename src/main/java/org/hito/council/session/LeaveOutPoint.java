@@ -35,14 +35,14 @@ import org.springframework.transaction.annotation.Transactional;
         may = "leave-out",
         notice = "council.session.left-out",
         errors = CommandRoute.Errors.ALL)
-public class LeaveOutPoint implements InputCommand<PointContext, SentWords, None> {
+public class LeaveOutPoint implements InputCommand<PointContext, SessionTextRequest, None> {
 
     private final SessionAccess access;
     private final SessionWriter writer;
     private final AgendaItems items;
     private final SetDeadline deadline;
-    private final SessionToken token;
-    private final SessionTrail trail;
+    private final SessionProcess token;
+    private final SessionAuditWriter auditLog;
     private final Bodies bodies;
     private final Notices notices;
     private final ApplicationEventPublisher events;
@@ -53,8 +53,8 @@ public class LeaveOutPoint implements InputCommand<PointContext, SentWords, None
             SessionWriter writer,
             AgendaItems items,
             SetDeadline deadline,
-            SessionToken token,
-            SessionTrail trail,
+            SessionProcess token,
+            SessionAuditWriter auditLog,
             Bodies bodies,
             Notices notices,
             ApplicationEventPublisher events,
@@ -64,7 +64,7 @@ public class LeaveOutPoint implements InputCommand<PointContext, SentWords, None
         this.items = items;
         this.deadline = deadline;
         this.token = token;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.bodies = bodies;
         this.notices = notices;
         this.events = events;
@@ -91,8 +91,8 @@ public class LeaveOutPoint implements InputCommand<PointContext, SentWords, None
     }
 
     @Override
-    public None execute(PointContext context, SentWords input, InputCheck check) {
-        SentWords fields = input.unwrap(check);
+    public None execute(PointContext context, SessionTextRequest input, InputCheck check) {
+        SessionTextRequest fields = input.unwrap(check);
         String grounds = check.grounds(fields.grounds());
         String then = fields.then();
         boolean writtenVote =
@@ -133,7 +133,7 @@ public class LeaveOutPoint implements InputCommand<PointContext, SentWords, None
         boolean on = session.status() == SessionStatus.OPEN;
         boolean asked = writtenVote && !point.onlyInSession();
         writer.leftOut(id, point.number(), grounds);
-        trail.leftOut(session, point, grounds, asked);
+        auditLog.leftOut(session, point, grounds, asked);
         if (asked) {
             items.toWrittenVote(List.of(point.item()));
             if (closes != null) {
@@ -142,7 +142,7 @@ public class LeaveOutPoint implements InputCommand<PointContext, SentWords, None
         }
         if (!on) {
             writer.revised(id);
-            SessionTold.put(notices, session, bodies.get(session.body()).name(), "council.session-agenda-changed");
+            SessionNotifications.put(notices, session, bodies.get(session.body()).name(), "council.session-agenda-changed");
             events.publishEvent(new SessionAgendaChanged(id, session.body()));
         }
         return on;

@@ -7,8 +7,8 @@ import java.util.UUID;
 public interface MinutesOfSession {
 
     /** Returns an empty list if there are none yet, or the current user may not read them. */
-    List<Paper> of(UUID session);
+    List<MinutesReference> of(UUID session);
 
     /** @param number consecutive in the body */
-    record Paper(UUID id, int number) {}
+    record MinutesReference(UUID id, int number) {}
 }

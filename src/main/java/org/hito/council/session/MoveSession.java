@@ -41,40 +41,40 @@ import org.springframework.core.annotation.Order;
         may = "move",
         notice = "council.session.moved",
         errors = CommandRoute.Errors.ALL)
-public class MoveSession implements InputCommand<SessionContext, SentMove, None>, InlineEdit<SessionContext> {
+public class MoveSession implements InputCommand<SessionContext, MoveSessionRequest, None>, InlineEdit<SessionContext> {
 
     private static final int MAX_PLACE = 300;
 
     private final SessionTable table;
     private final SessionWriter writer;
-    private final SessionToken token;
-    private final SessionTrail trail;
-    private final AgendaPoints points;
+    private final SessionProcess token;
+    private final SessionAuditWriter auditLog;
+    private final AgendaBuilder points;
     private final NoticePeriod noticePeriod;
     private final Bodies bodies;
     private final Notices notices;
     private final Moments moments;
-    private final OwnWords words;
+    private final SessionTexts words;
     private final ApplicationEventPublisher events;
     private final CommunityCalendar calendar;
 
     MoveSession(
             SessionTable table,
             SessionWriter writer,
-            SessionToken token,
-            SessionTrail trail,
-            AgendaPoints points,
+            SessionProcess token,
+            SessionAuditWriter auditLog,
+            AgendaBuilder points,
             NoticePeriod noticePeriod,
             Bodies bodies,
             Notices notices,
             Moments moments,
-            OwnWords words,
+            SessionTexts words,
             ApplicationEventPublisher events,
             CommunityCalendar calendar) {
         this.table = table;
         this.writer = writer;
         this.token = token;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.points = points;
         this.noticePeriod = noticePeriod;
         this.bodies = bodies;
@@ -121,7 +121,7 @@ public class MoveSession implements InputCommand<SessionContext, SentMove, None>
     }
 
     @Override
-    public None execute(SessionContext context, SentMove input, InputCheck check) {
+    public None execute(SessionContext context, MoveSessionRequest input, InputCheck check) {
         Session before = context.session();
         String place = input.place() == null ? before.place() : check.line("place", input.place(), MAX_PLACE);
         SessionMode mode =
@@ -147,15 +147,15 @@ public class MoveSession implements InputCommand<SessionContext, SentMove, None>
         }
         if (relocated) {
             writer.relocated(id, mode, place);
-            trail.relocated(before, mode, place);
+            auditLog.relocated(before, mode, place);
         }
         writer.revised(id);
         Session after = table.get(id);
-        points.putOffAnew(after, planned);
+        points.updatePostponementReason(after, planned);
         if (rescheduled) {
-            trail.moved(before, after, urgency);
+            auditLog.moved(before, after, urgency);
         }
-        SessionTold.put(
+        SessionNotifications.put(
                 notices, after, body.name(), rescheduled ? "council.session-moved" : "council.session-relocated");
         events.publishEvent(
                 rescheduled
@@ -167,7 +167,7 @@ public class MoveSession implements InputCommand<SessionContext, SentMove, None>
     private void reschedule(SessionContext context, Body body, Instant planned, @Nullable String urgency) {
         context.statusIn(SessionStatus.CONVENED).require();
         Session before = context.session();
-        noticePeriod.mustBeKept(body.rule(), planned, context.standing().chairs(), urgency);
+        noticePeriod.enforce(body.rule(), planned, context.standing().chairs(), urgency);
         String notice = words.movedNotice(before.notice(), moments.moment(before.planned()));
         writer.moved(
                 before.id(),

@@ -30,7 +30,7 @@ import org.springframework.core.annotation.Order;
         may = "officers",
         notice = "council.officers.named",
         errors = CommandRoute.Errors.ALL)
-public class NameOfficers implements InputCommand<SessionContext, SentOfficers, None> {
+public class NameOfficers implements InputCommand<SessionContext, SessionOfficersRequest, None> {
 
     private final SessionOfficers officers;
     private final TakeAttendance attendance;
@@ -60,7 +60,7 @@ public class NameOfficers implements InputCommand<SessionContext, SentOfficers, 
     }
 
     @Override
-    public None execute(SessionContext context, SentOfficers input, InputCheck check) {
+    public None execute(SessionContext context, SessionOfficersRequest input, InputCheck check) {
         check.validate();
         Session session = context.session();
         List<SessionSeat> seats = attendance.seats(session);
@@ -94,7 +94,7 @@ public class NameOfficers implements InputCommand<SessionContext, SentOfficers, 
         return result;
     }
 
-    private static Map<Office, UUID> named(SentOfficers input, Map<Office, List<PersonView>> candidates) {
+    private static Map<Office, UUID> named(SessionOfficersRequest input, Map<Office, List<PersonView>> candidates) {
         Map<Office, UUID> named = new EnumMap<>(Office.class);
         for (Office office : Office.values()) {
             String username = office == Office.CHAIR ? input.chair() : input.secretary();

@@ -8,7 +8,7 @@ import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
-import org.hito.council.session.UsualAgendas.UsualAgenda;
+import org.hito.council.session.DefaultAgendas.AgendaTemplate;
 import org.hito.platform.Ids;
 import org.hito.platform.NotFound;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -24,7 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Component
 public class NamedAgendas {
 
-    public record NamedAgenda(UUID id, UUID body, String name, UsualAgenda agenda) {}
+    public record NamedAgenda(UUID id, UUID body, String name, AgendaTemplate agenda) {}
 
     private final JdbcClient jdbc;
     private final JsonMapper json;
@@ -63,12 +63,12 @@ public class NamedAgendas {
                 row.getObject("id", UUID.class),
                 row.getObject("body", UUID.class),
                 row.getString("name"),
-                new UsualAgenda(json.readTree(row.getString("points")), row.getBoolean("any_other")));
+                new AgendaTemplate(json.readTree(row.getString("points")), row.getBoolean("any_other")));
     }
 
     /** Saves the agenda, replacing one with the same name. */
     @Transactional(propagation = Propagation.MANDATORY)
-    public void keep(UUID body, String name, UsualAgenda agenda) {
+    public void save(UUID body, String name, AgendaTemplate agenda) {
         jdbc.sql(
                         """
                         INSERT INTO council_named_agenda (id, body, name, points, any_other) VALUES (?, ?, ?, ?, ?)

@@ -51,7 +51,7 @@ public class NoticePeriod {
     }
 
     /** Enforces the same check, and requires a reason for short notice. */
-    public void mustBeKept(CouncilRule rule, Instant planned, boolean chairs, @Nullable String urgency) {
+    public void enforce(CouncilRule rule, Instant planned, boolean chairs, @Nullable String urgency) {
         permission(rule, planned, chairs)
                 .unless(
                         isLate(rule, planned) && (urgency == null || urgency.isBlank()),

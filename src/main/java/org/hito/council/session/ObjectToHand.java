@@ -25,15 +25,15 @@ import org.springframework.core.annotation.Order;
         optionalBody = true,
         may = "object",
         notice = "council.session.objected")
-public class ObjectToHand implements InputCommand<PointContext, SentWords, None> {
+public class ObjectToHand implements InputCommand<PointContext, SessionTextRequest, None> {
 
     private final SessionWriter writer;
-    private final SessionTrail trail;
+    private final SessionAuditWriter auditLog;
     private final Clock clock;
 
-    ObjectToHand(SessionWriter writer, SessionTrail trail, Clock clock) {
+    ObjectToHand(SessionWriter writer, SessionAuditWriter auditLog, Clock clock) {
         this.writer = writer;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.clock = clock;
     }
 
@@ -47,18 +47,18 @@ public class ObjectToHand implements InputCommand<PointContext, SentWords, None>
         boolean recorded = seat(context)
                 .filter(seat -> context.point().hands().stream()
                         .anyMatch(it -> it.seat().equals(seat.seat())
-                                && seat.had(context.standing().person(), it.at())))
+                                && seat.wasAttendedBy(context.standing().person(), it.at())))
                 .isPresent();
         return context.open().unless(!recorded, () -> new StateMoved("problem.no-hand"));
     }
 
     @Override
-    public None execute(PointContext context, SentWords input, InputCheck check) {
+    public None execute(PointContext context, SessionTextRequest input, InputCheck check) {
         String objection = check.grounds(input.unwrap(check).grounds());
         check.validate();
         SessionSeat seat = seat(context).orElseThrow();
         writer.objected(context.session().id(), context.point().number(), seat.seat(), objection, clock.instant());
-        trail.objected(context.session(), context.point(), seat, objection);
+        auditLog.objected(context.session(), context.point(), seat, objection);
         return None.NONE;
     }
 

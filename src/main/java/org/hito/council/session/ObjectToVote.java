@@ -8,12 +8,12 @@ import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.None;
-import org.hito.council.round.CouncilTrail;
+import org.hito.council.round.CouncilAuditWriter;
 import org.hito.council.round.PhonedVotes;
 import org.hito.council.round.PhonedVotes.PhonedVote;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundContext;
-import org.hito.council.round.RoundStanding;
+import org.hito.council.round.RoundPermissions;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 
@@ -26,15 +26,15 @@ import org.hito.platform.StateMoved;
         optionalBody = true,
         notice = "council.phone.objected")
 public class ObjectToVote
-        implements InputCommand<RoundContext, SentVote, None>, ApiView<RoundContext, List<PhonedVotesOfRound.Phoned>> {
+        implements InputCommand<RoundContext, PhonedVoteRequest, None>, ApiView<RoundContext, List<PhonedVotesOfRound.PhonedVoteView>> {
 
     private final PhonedVotes votes;
-    private final CouncilTrail trail;
+    private final CouncilAuditWriter auditLog;
     private final PhonedVotesOfRound phoned;
 
-    ObjectToVote(PhonedVotes votes, CouncilTrail trail, PhonedVotesOfRound phoned) {
+    ObjectToVote(PhonedVotes votes, CouncilAuditWriter auditLog, PhonedVotesOfRound phoned) {
         this.votes = votes;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.phoned = phoned;
     }
 
@@ -52,19 +52,19 @@ public class ObjectToVote
     }
 
     @Override
-    public None execute(RoundContext context, SentVote input, InputCheck check) {
+    public None execute(RoundContext context, PhonedVoteRequest input, InputCheck check) {
         String objection = check.grounds(input.grounds());
         check.validate();
         Round round = context.round();
-        RoundStanding reader = context.reader();
+        RoundPermissions reader = context.reader();
         PhonedVote vote = mine(round, reader.person()).orElseThrow();
         votes.object(round.id(), vote.seat(), objection, reader.now());
-        trail.phone(round, round.seatFor(reader.person()).orElseThrow(), "council.vote-phoned-objected", objection);
+        auditLog.phone(round, round.seatFor(reader.person()).orElseThrow(), "council.vote-phoned-objected", objection);
         return None.NONE;
     }
 
     @Override
-    public List<PhonedVotesOfRound.Phoned> view(RoundContext context) {
+    public List<PhonedVotesOfRound.PhonedVoteView> view(RoundContext context) {
         return phoned.of(context.round().id());
     }
 

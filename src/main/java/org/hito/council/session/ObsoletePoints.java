@@ -14,13 +14,13 @@ class ObsoletePoints {
     private final JdbcClient jdbc;
     private final SessionTable sessions;
     private final LeaveOutPoint leaveOut;
-    private final Proposals proposals;
+    private final AgendaProposals agendaProposals;
 
-    ObsoletePoints(JdbcClient jdbc, SessionTable sessions, LeaveOutPoint leaveOut, Proposals proposals) {
+    ObsoletePoints(JdbcClient jdbc, SessionTable sessions, LeaveOutPoint leaveOut, AgendaProposals agendaProposals) {
         this.jdbc = jdbc;
         this.sessions = sessions;
         this.leaveOut = leaveOut;
-        this.proposals = proposals;
+        this.agendaProposals = agendaProposals;
     }
 
     /** Locks the sessions on whose agenda the item waits. Sessions are locked before rounds. */
@@ -41,7 +41,7 @@ class ObsoletePoints {
                     .filter(point -> point.item().equals(item))
                     .forEach(point -> leaveOut.remove(session, point, grounds));
         }
-        proposals.taken(List.of(item));
+        agendaProposals.remove(List.of(item));
     }
 
     @EventListener

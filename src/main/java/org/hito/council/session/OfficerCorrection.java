@@ -29,17 +29,17 @@ record OfficerCorrection(Session session, SessionSeat before, SessionSeat after,
     /** A member who held an office was present when the term began and when it ended. */
     private boolean isContradicted(OfficerTerm term) {
         return Stream.of(term.from(), end(term.until()))
-                .anyMatch(at -> before.had(term.person(), at) && !after.had(term.person(), at));
+                .anyMatch(at -> before.wasAttendedBy(term.person(), at) && !after.wasAttendedBy(term.person(), at));
     }
 
     private List<OfficerTerm> split(OfficerTerm term) {
         Instant end = end(term.until());
         List<OfficerTerm> parts = new ArrayList<>();
         Instant covered = term.from();
-        for (Stay stay : after.sat()) {
-            Instant from = Collections.max(List.of(stay.from(), covered));
-            Instant until = Collections.min(List.of(end(stay.until()), end));
-            if (stay.person().equals(term.person()) && from.isBefore(until)) {
+        for (AttendancePeriod attendancePeriod : after.attendancePeriods()) {
+            Instant from = Collections.max(List.of(attendancePeriod.from(), covered));
+            Instant until = Collections.min(List.of(end(attendancePeriod.until()), end));
+            if (attendancePeriod.person().equals(term.person()) && from.isBefore(until)) {
                 if (from.isAfter(covered)) {
                     parts.add(replaced(term, covered, from));
                 }
@@ -62,7 +62,7 @@ record OfficerCorrection(Session session, SessionSeat before, SessionSeat after,
         Instant end = end(until);
         boolean present = session.seats().stream()
                 .map(it -> it.equals(before) ? after : it)
-                .anyMatch(it -> it.had(person, from) && it.had(person, end));
+                .anyMatch(it -> it.wasAttendedBy(person, from) && it.wasAttendedBy(person, end));
         boolean otherOffice = session.officers().terms().stream()
                 .anyMatch(it -> it.office() != term.office()
                         && it.person().equals(person)

@@ -29,28 +29,28 @@ import org.springframework.transaction.annotation.Transactional;
         optionalBody = true,
         may = "open",
         notice = "council.session.opened")
-public class OpenPoint implements InputCommand<PointContext, SentWords, None> {
+public class OpenPoint implements InputCommand<PointContext, SessionTextRequest, None> {
 
     private final SessionAccess access;
     private final SessionWriter writer;
     private final SessionRounds rounds;
-    private final SessionToken token;
-    private final SessionTrail trail;
-    private final LastMinutes lastMinutes;
+    private final SessionProcess token;
+    private final SessionAuditWriter auditLog;
+    private final MinutesAwaitingApproval minutesAwaitingApproval;
 
     OpenPoint(
             SessionAccess access,
             SessionWriter writer,
             SessionRounds rounds,
-            SessionToken token,
-            SessionTrail trail,
-            LastMinutes lastMinutes) {
+            SessionProcess token,
+            SessionAuditWriter auditLog,
+            MinutesAwaitingApproval minutesAwaitingApproval) {
         this.access = access;
         this.writer = writer;
         this.rounds = rounds;
         this.token = token;
-        this.trail = trail;
-        this.lastMinutes = lastMinutes;
+        this.auditLog = auditLog;
+        this.minutesAwaitingApproval = minutesAwaitingApproval;
     }
 
     @Override
@@ -62,13 +62,13 @@ public class OpenPoint implements InputCommand<PointContext, SentWords, None> {
                 .and(context.waiting())
                 .and(context.initiativeActive());
         return ready.isGranted() && !context.point().heard()
-                ? lastMinutes.vote(context.point().item())
+                ? minutesAwaitingApproval.vote(context.point().item())
                 : ready;
     }
 
     /** The API accepts a body and ignores it. */
     @Override
-    public None execute(PointContext context, SentWords input, InputCheck check) {
+    public None execute(PointContext context, SessionTextRequest input, InputCheck check) {
         open(context.session(), context.point());
         token.pointTaken(context.session().id());
         return None.NONE;
@@ -99,14 +99,14 @@ public class OpenPoint implements InputCommand<PointContext, SentWords, None> {
         rounds.mustWait(point.item());
         if (point.heard()) {
             int there = session.sitting().size();
-            writer.hear(id, number, there);
-            trail.takenUp(session, point, there);
+            writer.openWithoutVote(id, number, there);
+            auditLog.takenUp(session, point, there);
             return;
         }
         writer.point(id, number, AgendaStatus.OPEN);
         Round round = rounds.open(point.item(), session.sitting());
         Tally tally = round.tally();
         writer.voted(id, number, round.id(), tally.present(), tally.quorumNeeded());
-        trail.pointOpened(session, point, round.id(), tally.present(), tally.quorumNeeded(), round.open());
+        auditLog.pointOpened(session, point, round.id(), tally.present(), tally.quorumNeeded(), round.open());
     }
 }

@@ -14,8 +14,8 @@ import org.hito.council.round.PhonedVotes.PhonedVote;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundAccess;
 import org.hito.council.round.RoundContext;
-import org.hito.council.round.RoundStanding;
-import org.hito.council.round.RoundStandings;
+import org.hito.council.round.RoundPermissions;
+import org.hito.council.round.RoundContextLoader;
 import org.hito.council.rule.Vote;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
@@ -32,7 +32,7 @@ public class PhonedVotesOfRound {
      * @param may contains "object" if the user may object
      */
     @Schema(name = "Phoned")
-    public record Phoned(
+    public record PhonedVoteView(
             UUID seat,
             String name,
             @Nullable Vote vote,
@@ -44,12 +44,12 @@ public class PhonedVotesOfRound {
 
     private final PhonedVotes votes;
     private final RoundAccess access;
-    private final RoundStandings standings;
+    private final RoundContextLoader standings;
     private final People people;
     private final Commands commands;
 
     PhonedVotesOfRound(
-            PhonedVotes votes, RoundAccess access, RoundStandings standings, People people, Commands commands) {
+            PhonedVotes votes, RoundAccess access, RoundContextLoader standings, People people, Commands commands) {
         this.votes = votes;
         this.access = access;
         this.standings = standings;
@@ -58,7 +58,7 @@ public class PhonedVotesOfRound {
     }
 
     /** Returns the phone votes while the round is open; afterwards they are ballots or void. */
-    public List<Phoned> of(UUID id) {
+    public List<PhonedVoteView> of(UUID id) {
         Round round = access.visible(id);
         return round.open()
                 ? views(
@@ -71,26 +71,26 @@ public class PhonedVotesOfRound {
     }
 
     /** Returns the phone votes that became ballots when the round closed. */
-    public List<Phoned> counted(UUID id) {
+    public List<PhonedVoteView> counted(UUID id) {
         Round round = access.visible(id);
         return views(round, votes.counted(round));
     }
 
-    private List<Phoned> views(Round round, List<PhonedVote> all) {
+    private List<PhonedVoteView> views(Round round, List<PhonedVote> all) {
         if (all.isEmpty()) {
             return List.of();
         }
-        RoundStanding reader = standings.of(round);
+        RoundPermissions reader = standings.of(round);
         Map<UUID, PersonView> names = people.all(all.stream()
                 .flatMap(it -> Stream.of(it.person(), it.writtenBy()))
                 .collect(Collectors.toSet()));
         return all.stream().map(it -> view(it, round, reader, names)).toList();
     }
 
-    private Phoned view(PhonedVote vote, Round round, RoundStanding reader, Map<UUID, PersonView> names) {
+    private PhonedVoteView view(PhonedVote vote, Round round, RoundPermissions reader, Map<UUID, PersonView> names) {
         boolean mine = vote.person().equals(reader.person());
         boolean told = mine || vote.writtenBy().equals(reader.person());
-        return new Phoned(
+        return new PhonedVoteView(
                 vote.seat(),
                 name(vote.person(), names),
                 told ? vote.vote() : null,

@@ -14,7 +14,7 @@ public record PointContext(SessionContext parent, AgendaPoint point) {
         return parent.session();
     }
 
-    public SessionStanding standing() {
+    public SessionRoles standing() {
         return parent.standing();
     }
 

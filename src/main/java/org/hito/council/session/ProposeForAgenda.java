@@ -47,14 +47,14 @@ public class ProposeForAgenda
      * @param proposed those of them that have been proposed
      * @param led initiatives for which the current user may propose
      */
-    public record Standing(List<Item> waiting, Map<UUID, Proposal> proposed, Set<UUID> led) {}
+    public record AgendaCandidates(List<Item> waiting, Map<UUID, AgendaProposal> proposed, Set<UUID> led) {}
 
     /** A matter, with the other candidates for its body's agenda. */
-    public record Candidate(Item item, Standing standing) {}
+    public record Candidate(Item item, AgendaCandidates standing) {}
 
     private final AgendaItems items;
     private final RoundAccess access;
-    private final Proposals proposals;
+    private final AgendaProposals agendaProposals;
     private final Team team;
     private final AuditLog auditLog;
     private final CurrentActor currentActor;
@@ -63,33 +63,33 @@ public class ProposeForAgenda
     ProposeForAgenda(
             AgendaItems items,
             RoundAccess access,
-            Proposals proposals,
+            AgendaProposals agendaProposals,
             Team team,
             AuditLog auditLog,
             CurrentActor currentActor,
             Clock clock) {
         this.items = items;
         this.access = access;
-        this.proposals = proposals;
+        this.agendaProposals = agendaProposals;
         this.team = team;
         this.auditLog = auditLog;
         this.currentActor = currentActor;
         this.clock = clock;
     }
 
-    public Standing standing(UUID body) {
-        return standing(items.waiting(body));
+    public AgendaCandidates candidates(UUID body) {
+        return candidates(items.waiting(body));
     }
 
     /** The same, limited to matters about these initiatives. */
-    public Standing standing(UUID body, Collection<UUID> about) {
-        return standing(items.waiting(body, about));
+    public AgendaCandidates candidates(UUID body, Collection<UUID> about) {
+        return candidates(items.waiting(body, about));
     }
 
-    private Standing standing(List<Item> waiting) {
-        return new Standing(
+    private AgendaCandidates candidates(List<Item> waiting) {
+        return new AgendaCandidates(
                 waiting,
-                proposals.of(waiting.stream().map(Item::id).toList()),
+                agendaProposals.of(waiting.stream().map(Item::id).toList()),
                 led(waiting.stream()
                         .map(Item::initiative)
                         .filter(Objects::nonNull)
@@ -106,7 +106,7 @@ public class ProposeForAgenda
     @Override
     public Permission permission(Candidate candidate) {
         Item item = candidate.item();
-        Standing standing = candidate.standing();
+        AgendaCandidates standing = candidate.standing();
         boolean waits = standing.waiting().stream().anyMatch(it -> it.id().equals(item.id()));
         return Permission.granted()
                 .unless(!waits, () -> new StateMoved("problem.item-not-waiting"))
@@ -120,7 +120,7 @@ public class ProposeForAgenda
     public None execute(Candidate candidate) {
         Item item = candidate.item();
         UUID id = item.id();
-        if (!proposals.add(id, currentActor.person(), clock.instant())) {
+        if (!agendaProposals.add(id, currentActor.person(), clock.instant())) {
             throw StateMoved.slip("problem.item-proposed");
         }
         auditLog.record(AuditEntry.of(
@@ -134,7 +134,7 @@ public class ProposeForAgenda
     @Override
     public Candidate find(Target target) {
         Item item = access.item(target.id("problem.item-not-found"));
-        return new Candidate(item, standing(item.body()));
+        return new Candidate(item, candidates(item.body()));
     }
 
     @Override

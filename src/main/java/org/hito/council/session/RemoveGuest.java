@@ -23,14 +23,14 @@ public class RemoveGuest
 
     private final SessionContext.Loader sessions;
     private final InviteGuest invite;
-    private final Attendants attendants;
-    private final SessionTrail trail;
+    private final GuestsAndApologies guestsAndApologies;
+    private final SessionAuditWriter auditLog;
 
-    RemoveGuest(SessionContext.Loader sessions, InviteGuest invite, Attendants attendants, SessionTrail trail) {
+    RemoveGuest(SessionContext.Loader sessions, InviteGuest invite, GuestsAndApologies guestsAndApologies, SessionAuditWriter auditLog) {
         this.sessions = sessions;
         this.invite = invite;
-        this.attendants = attendants;
-        this.trail = trail;
+        this.guestsAndApologies = guestsAndApologies;
+        this.auditLog = auditLog;
     }
 
     @Override
@@ -41,8 +41,8 @@ public class RemoveGuest
     @Override
     public SessionId execute(Invitation invitation) {
         PointContext at = invitation.at();
-        attendants.disinvite(invitation.guest());
-        trail.guest(at.session(), at.point(), invitation.guest().name(), "council.guest-removed");
+        guestsAndApologies.disinvite(invitation.guest());
+        auditLog.guest(at.session(), at.point(), invitation.guest().name(), "council.guest-removed");
         return new SessionId(at.session().id());
     }
 
@@ -63,7 +63,7 @@ public class RemoveGuest
 
     private Invitation load(SessionContext context, Target target) {
         UUID id = target.id("guest", "problem.not-found");
-        Guest guest = attendants.guests(context.session().id()).stream()
+        Guest guest = guestsAndApologies.guests(context.session().id()).stream()
                 .filter(it -> it.id().equals(id))
                 .findFirst()
                 .orElseThrow(() -> new NotFound("problem.guest-not-found"));

@@ -22,15 +22,15 @@ import org.springframework.core.annotation.Order;
         operation = "attendant_excuse",
         optionalBody = true,
         may = "apologies")
-public class SendApologies implements InputCommand<SessionContext, SentAttendance, None> {
+public class SendApologies implements InputCommand<SessionContext, GuestOrApologyRequest, None> {
 
-    private final SessionTrail trail;
-    private final Attendants attendants;
+    private final SessionAuditWriter auditLog;
+    private final GuestsAndApologies guestsAndApologies;
     private final Bodies bodies;
 
-    SendApologies(SessionTrail trail, Attendants attendants, Bodies bodies) {
-        this.trail = trail;
-        this.attendants = attendants;
+    SendApologies(SessionAuditWriter auditLog, GuestsAndApologies guestsAndApologies, Bodies bodies) {
+        this.auditLog = auditLog;
+        this.guestsAndApologies = guestsAndApologies;
         this.bodies = bodies;
     }
 
@@ -45,26 +45,26 @@ public class SendApologies implements InputCommand<SessionContext, SentAttendanc
     }
 
     @Override
-    public None execute(SessionContext context, SentAttendance input, InputCheck check) {
+    public None execute(SessionContext context, GuestOrApologyRequest input, InputCheck check) {
         String grounds = check.optionalGrounds(input.grounds());
         check.validate();
         Session session = context.session();
         Seat seat = seat(context).orElseThrow();
         boolean comes = Boolean.TRUE.equals(input.comes());
         if (comes) {
-            attendants.takeBack(session.id(), seat.id());
+            guestsAndApologies.withdrawApology(session.id(), seat.id());
         } else {
-            attendants.excuse(
+            guestsAndApologies.excuse(
                     session.id(), new Apology(seat.id(), context.standing().person(), grounds));
         }
-        trail.apologies(session, seat, comes, grounds);
+        auditLog.apologies(session, seat, comes, grounds);
         return None.NONE;
     }
 
     @Override
     public Redirect redirect(SessionContext context, None result, Redirect standard) {
         UUID seat = seat(context).orElseThrow().id();
-        boolean excused = attendants.apologies(context.session().id()).stream()
+        boolean excused = guestsAndApologies.apologies(context.session().id()).stream()
                 .anyMatch(it -> it.seat().equals(seat));
         return standard.notice(excused ? "council.apologies.sent" : "council.apologies.taken-back");
     }

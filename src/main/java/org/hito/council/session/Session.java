@@ -109,7 +109,7 @@ public record Session(
     }
 
     /** Returns a copy whose agenda items are numbered in agenda order, as in the minutes. */
-    Session told() {
+    Session renumbered() {
         return new Session(
                 id,
                 body,
@@ -128,7 +128,7 @@ public record Session(
                 endedBy,
                 grounds,
                 seats,
-                agenda.stream().map(AgendaPoint::told).toList(),
+                agenda.stream().map(AgendaPoint::renumbered).toList(),
                 remarks,
                 revision,
                 officers,

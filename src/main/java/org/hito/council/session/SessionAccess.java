@@ -71,7 +71,7 @@ public class SessionAccess {
 
     /** Returns the session if the current user may see it. */
     public Session visible(UUID id) {
-        return past.there("council_session", id, () -> seen(table.get(id)));
+        return past.there("council_session", id, () -> requireVisible(table.get(id)));
     }
 
     public boolean sees(UUID id) {
@@ -80,7 +80,7 @@ public class SessionAccess {
 
     /** Locks and returns the session if the current user may see it. */
     Session lock(UUID id) {
-        return seen(table.lock(id));
+        return requireVisible(table.lock(id));
     }
 
     public SessionContext context(Session session) {
@@ -92,7 +92,7 @@ public class SessionAccess {
     }
 
     /** Loads the current user's roles in the session. */
-    public SessionStanding standing(Session session) {
+    public SessionRoles standing(Session session) {
         UUID person = currentActor.person();
         boolean regularChair = chairs(session.body());
         boolean regularSecretary = session.secretary().equals(person) && takesMinutes(people.current(), session);
@@ -101,7 +101,7 @@ public class SessionAccess {
                 || isAdvisedBy(session.body());
         boolean chairs = serving.current(Office.CHAIR).map(person::equals).orElse(regularChair);
         boolean runs = (keeps || chairs) && session.status().ahead();
-        return new SessionStanding(
+        return new SessionRoles(
                 person,
                 chairs,
                 keeps,
@@ -129,7 +129,7 @@ public class SessionAccess {
     public boolean presides(UUID body, UUID person) {
         return bodies.seats(body).stream()
                 .filter(it -> it.position() == Position.CHAIR)
-                .anyMatch(it -> it.heldBy(person) || it.standsIn(person));
+                .anyMatch(it -> it.heldBy(person) || it.hasSubstitute(person));
     }
 
     /** The initiative's team convenes an advisory council. Other bodies are convened by their chair or a secretary. */
@@ -167,7 +167,7 @@ public class SessionAccess {
     }
 
     /** Whether the person is one of {@link #secretaries}. That list is loaded only for users with the secretary role. */
-    public boolean canKeep(UUID person, UUID body) {
+    public boolean canActAsSecretary(UUID person, UUID body) {
         return people.having(Role.SECRETARY).stream().anyMatch(it -> it.id().equals(person))
                 && secretaries(body).stream().anyMatch(it -> it.id().equals(person));
     }
@@ -227,7 +227,7 @@ public class SessionAccess {
         return bodies.get(body).advisory() && serves(people.current(), body);
     }
 
-    private Session seen(Session session) {
+    private Session requireVisible(Session session) {
         if (!sees(session)) {
             throw new NotFound("problem.session-not-found");
         }

@@ -9,7 +9,7 @@ import org.hito.platform.StateMoved;
 import org.springframework.stereotype.Component;
 
 /** The subject of commands on a session: the session, and the current user's part in it. */
-public record SessionContext(Session session, SessionStanding standing) {
+public record SessionContext(Session session, SessionRoles standing) {
 
     public PointContext point(int number) {
         return new PointContext(this, session.point(number));

@@ -15,12 +15,12 @@ public class SessionFormalities {
 
     private final SessionTable table;
     private final SessionWriter writer;
-    private final SessionTrail trail;
+    private final SessionAuditWriter auditLog;
 
-    SessionFormalities(SessionTable table, SessionWriter writer, SessionTrail trail) {
+    SessionFormalities(SessionTable table, SessionWriter writer, SessionAuditWriter auditLog) {
         this.table = table;
         this.writer = writer;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     void approveAgenda(Session session) {
@@ -47,6 +47,6 @@ public class SessionFormalities {
 
     private void store(Session session, Formalities formalities, String event) {
         writer.formalities(session.id(), formalities);
-        trail.formalities(session, formalities, event);
+        auditLog.formalities(session, formalities, event);
     }
 }

@@ -19,14 +19,14 @@ public class SessionOfficers {
 
     private final SessionAccess access;
     private final SessionWriter writer;
-    private final SessionTrail trail;
-    private final SessionToken token;
+    private final SessionAuditWriter auditLog;
+    private final SessionProcess token;
     private final People people;
 
-    SessionOfficers(SessionAccess access, SessionWriter writer, SessionTrail trail, SessionToken token, People people) {
+    SessionOfficers(SessionAccess access, SessionWriter writer, SessionAuditWriter auditLog, SessionProcess token, People people) {
         this.access = access;
         this.writer = writer;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.token = token;
         this.people = people;
     }
@@ -67,7 +67,7 @@ public class SessionOfficers {
         writer.officers(session.id(), after);
         for (Office office : Office.values()) {
             if (!after.of(office).equals(session.officers().of(office))) {
-                trail.officeChanged(session, office, after);
+                auditLog.officeChanged(session, office, after);
             }
         }
         if (session.status() == SessionStatus.OPEN) {

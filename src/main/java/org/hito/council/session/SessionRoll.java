@@ -23,9 +23,9 @@ public class SessionRoll {
 
     private final SessionTable table;
     private final SessionWriter writer;
-    private final SessionTrail trail;
+    private final SessionAuditWriter auditLog;
     private final SessionOfficers officers;
-    private final Attendants attendants;
+    private final GuestsAndApologies guestsAndApologies;
     private final NoteAttendance noteAttendance;
     private final Bodies bodies;
     private final Clock clock;
@@ -33,17 +33,17 @@ public class SessionRoll {
     SessionRoll(
             SessionTable table,
             SessionWriter writer,
-            SessionTrail trail,
+            SessionAuditWriter auditLog,
             SessionOfficers officers,
-            Attendants attendants,
+            GuestsAndApologies guestsAndApologies,
             NoteAttendance noteAttendance,
             Bodies bodies,
             Clock clock) {
         this.table = table;
         this.writer = writer;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.officers = officers;
-        this.attendants = attendants;
+        this.guestsAndApologies = guestsAndApologies;
         this.noteAttendance = noteAttendance;
         this.bodies = bodies;
         this.clock = clock;
@@ -60,7 +60,7 @@ public class SessionRoll {
     @Order(1)
     @Transactional(propagation = Propagation.MANDATORY)
     public void on(SeatsChanged event) {
-        attendants.dropApologiesOfFormerHolders(event.body(), bodies.seats(event.body()));
+        guestsAndApologies.dropApologiesOfFormerHolders(event.body(), bodies.seats(event.body()));
         table.lockOpenOf(event.body()).forEach(this::follow);
     }
 
@@ -90,7 +90,7 @@ public class SessionRoll {
             return;
         }
         writer.attend(session.id(), after);
-        trail.seatsChanged(session, after);
+        auditLog.seatsChanged(session, after);
         officers.assign(session, after, Map.of(), now);
         Map<UUID, UUID> sitting = Session.sitting(after);
         if (!sitting.equals(session.sitting())) {

@@ -28,7 +28,7 @@ public record SessionSeat(
         @Nullable UUID person,
         @Nullable Instant arrived,
         @Nullable Instant gone,
-        List<Stay> stays) {
+        List<AttendancePeriod> stays) {
 
     /** The chair's seat first, then the others in their order. */
     public static final Comparator<SessionSeat> PRECEDENCE = Comparator.comparing(
@@ -72,10 +72,10 @@ public record SessionSeat(
     }
 
     /** Returns the periods of attendance. Older sessions stored only the last one. */
-    public List<Stay> sat() {
+    public List<AttendancePeriod> attendancePeriods() {
         return !stays.isEmpty() || person == null || arrived == null
                 ? stays
-                : List.of(new Stay(mode, person, arrived, gone));
+                : List.of(new AttendancePeriod(mode, person, arrived, gone));
     }
 
     /** Returns a copy with the attendance from this moment on. A person who leaves stays on record with the time of leaving. */
@@ -83,7 +83,7 @@ public record SessionSeat(
         if (next == choice()) {
             return this;
         }
-        List<Stay> before = sat().stream().map(it -> it.over(at)).toList();
+        List<AttendancePeriod> before = attendancePeriods().stream().map(it -> it.over(at)).toList();
         if (next == AttendanceChoice.ABSENT) {
             return with(mode, person, arrived, at, before);
         }
@@ -93,7 +93,7 @@ public record SessionSeat(
                 who,
                 arrived == null ? at : arrived,
                 null,
-                Stream.concat(before.stream(), Stream.of(Stay.of(next, who, at, null, holder)))
+                Stream.concat(before.stream(), Stream.of(AttendancePeriod.of(next, who, at, null, holder)))
                         .toList());
     }
 
@@ -106,17 +106,17 @@ public record SessionSeat(
     }
 
     /** @param corrected in order of time */
-    SessionSeat withStays(List<Stay> corrected) {
+    SessionSeat withStays(List<AttendancePeriod> corrected) {
         if (corrected.isEmpty()) {
             return with(AttendanceMode.ABSENT, null, null, null, List.of());
         }
-        Stay last = corrected.get(corrected.size() - 1);
+        AttendancePeriod last = corrected.get(corrected.size() - 1);
         return with(last.mode(), last.person(), corrected.get(0).from(), last.until(), List.copyOf(corrected));
     }
 
     /** Whether the person was attending for this seat at that moment. */
-    boolean had(UUID someone, Instant at) {
-        return sat().stream().anyMatch(it -> it.person().equals(someone) && it.covers(at));
+    boolean wasAttendedBy(UUID someone, Instant at) {
+        return attendancePeriods().stream().anyMatch(it -> it.person().equals(someone) && it.covers(at));
     }
 
     private SessionSeat with(
@@ -124,7 +124,7 @@ public record SessionSeat(
             @Nullable UUID who,
             @Nullable Instant from,
             @Nullable Instant until,
-            List<Stay> everybody) {
+            List<AttendancePeriod> everybody) {
         return new SessionSeat(
                 seat, ordinal, position, institution, holder, substitute, how, who, from, until, everybody);
     }

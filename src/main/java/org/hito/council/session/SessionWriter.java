@@ -74,7 +74,7 @@ class SessionWriter {
     }
 
     /** Opens an information-only item and stores how many seats are present. */
-    void hear(UUID session, int number, int present) {
+    void openWithoutVote(UUID session, int number, int present) {
         jdbc.update(
                 "UPDATE council_session_point SET status = 'OPEN', present = ? WHERE session = ? AND number = ?",
                 present,

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
-import org.hito.council.round.CastBallot.Said;
+import org.hito.council.round.CastBallot.BallotContent;
 import org.hito.council.round.RollSeat;
 import org.hito.council.round.Round;
 import org.hito.council.round.SessionRounds;
@@ -39,7 +39,7 @@ public class ShowHands {
         this.clock = clock;
     }
 
-    public record Hand(UUID seat, Said said) {}
+    public record Hand(UUID seat, BallotContent said) {}
 
     public Permission permission(PointContext context) {
         return context.parent()

@@ -25,8 +25,8 @@ public class TakeAttendance {
 
     private final SessionAccess access;
     private final SessionWriter writer;
-    private final SessionToken token;
-    private final SessionTrail trail;
+    private final SessionProcess token;
+    private final SessionAuditWriter auditLog;
     private final SessionRoll roll;
     private final NoteAttendance noteAttendance;
     private final SessionOfficers officers;
@@ -36,8 +36,8 @@ public class TakeAttendance {
     TakeAttendance(
             SessionAccess access,
             SessionWriter writer,
-            SessionToken token,
-            SessionTrail trail,
+            SessionProcess token,
+            SessionAuditWriter auditLog,
             SessionRoll roll,
             NoteAttendance noteAttendance,
             SessionOfficers officers,
@@ -46,7 +46,7 @@ public class TakeAttendance {
         this.access = access;
         this.writer = writer;
         this.token = token;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.roll = roll;
         this.noteAttendance = noteAttendance;
         this.officers = officers;
@@ -103,14 +103,14 @@ public class TakeAttendance {
         for (SessionSeat seat : before) {
             AttendanceChoice choice = modes.getOrDefault(seat.seat(), seat.choice());
             mustBePossible(seat, choice.mode());
-            mustNotKeep(session, seat, choice.mode());
+            rejectSecretaryAsChair(session, seat, choice.mode());
             after.add(seat.attending(choice, now));
         }
         if (begins) {
             mustBeDue(session, after);
             writer.start(id, now);
             writer.attend(id, after);
-            trail.opened(session, after, now);
+            auditLog.opened(session, after, now);
             officers.assign(session, after, Map.of(), now);
             return true;
         }
@@ -123,7 +123,7 @@ public class TakeAttendance {
         for (int i = 0; i < before.size(); i++) {
             if (!before.get(i).equals(after.get(i))) {
                 moved.add(after.get(i));
-                trail.attended(session, before.get(i), after.get(i));
+                auditLog.attended(session, before.get(i), after.get(i));
             }
         }
         if (moved.isEmpty()) {
@@ -149,7 +149,7 @@ public class TakeAttendance {
     }
 
     /** Two different people sign the minutes, so the session's secretary may not attend as the chair's substitute. */
-    private static void mustNotKeep(Session session, SessionSeat seat, AttendanceMode mode) {
+    private static void rejectSecretaryAsChair(Session session, SessionSeat seat, AttendanceMode mode) {
         if (seat.position() == Position.CHAIR
                 && mode == AttendanceMode.SUBSTITUTE
                 && session.currentSecretary().equals(seat.substitute())) {

@@ -19,12 +19,12 @@ public class WaitingMatters {
     private static final int ON_PAGE = 100;
 
     private final AgendaItems items;
-    private final Proposals proposals;
+    private final AgendaProposals agendaProposals;
     private final MessageSource texts;
 
-    WaitingMatters(AgendaItems items, Proposals proposals, MessageSource texts) {
+    WaitingMatters(AgendaItems items, AgendaProposals agendaProposals, MessageSource texts) {
         this.items = items;
-        this.proposals = proposals;
+        this.agendaProposals = agendaProposals;
         this.texts = texts;
     }
 
@@ -35,16 +35,16 @@ public class WaitingMatters {
 
     /** Each option names who proposed the matter for the agenda, if anyone did. */
     public List<FormOption> options(List<Titled> waiting) {
-        Map<UUID, Proposal> proposed =
-                proposals.of(waiting.stream().map(Titled::id).toList());
+        Map<UUID, AgendaProposal> proposed =
+                agendaProposals.of(waiting.stream().map(Titled::id).toList());
         return waiting.stream()
-                .map(it -> new FormOption(it.id().toString(), said(it, proposed)))
+                .map(it -> new FormOption(it.id().toString(), label(it, proposed)))
                 .toList();
     }
 
-    private String said(Titled item, Map<UUID, Proposal> proposed) {
-        Proposal proposal = proposed.get(item.id());
-        return proposal == null ? item.title() : text("council.agenda.proposed-item", item.title(), proposal.name());
+    private String label(Titled item, Map<UUID, AgendaProposal> proposed) {
+        AgendaProposal agendaProposal = proposed.get(item.id());
+        return agendaProposal == null ? item.title() : text("council.agenda.proposed-item", item.title(), agendaProposal.name());
     }
 
     /** Limits the field to the oldest matters, and says how many are pending. */

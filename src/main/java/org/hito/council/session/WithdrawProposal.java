@@ -34,23 +34,23 @@ public class WithdrawProposal
         implements ButtonCommand<WithdrawProposal.Proposed, None>, SubjectLoader<WithdrawProposal.Proposed> {
 
     /** @param proposal null if nobody has proposed the item */
-    public record Proposed(Item item, @Nullable Proposal proposal) {}
+    public record Proposed(Item item, @Nullable AgendaProposal proposal) {}
 
     private final RoundAccess access;
-    private final Proposals proposals;
+    private final AgendaProposals agendaProposals;
     private final AuditLog auditLog;
     private final CurrentActor currentActor;
 
-    WithdrawProposal(RoundAccess access, Proposals proposals, AuditLog auditLog, CurrentActor currentActor) {
+    WithdrawProposal(RoundAccess access, AgendaProposals agendaProposals, AuditLog auditLog, CurrentActor currentActor) {
         this.access = access;
-        this.proposals = proposals;
+        this.agendaProposals = agendaProposals;
         this.auditLog = auditLog;
         this.currentActor = currentActor;
     }
 
     @Override
     public Permission permission(Proposed proposed) {
-        Proposal proposal = proposed.proposal();
+        AgendaProposal proposal = proposed.proposal();
         return Permission.granted()
                 .unless(proposal == null, () -> new StateMoved("problem.item-not-proposed"))
                 .unless(
@@ -62,7 +62,7 @@ public class WithdrawProposal
     public None execute(Proposed proposed) {
         Item item = proposed.item();
         UUID id = item.id();
-        proposals.taken(List.of(id));
+        agendaProposals.remove(List.of(id));
         auditLog.record(AuditEntry.of(
                         AuditStream.initiative(Objects.requireNonNull(item.initiative())), "council.proposal-withdrawn")
                 .with("item", id.toString())
@@ -74,7 +74,7 @@ public class WithdrawProposal
     @Override
     public Proposed find(Target target) {
         Item item = access.item(target.id("problem.item-not-found"));
-        return new Proposed(item, proposals.of(List.of(item.id())).get(item.id()));
+        return new Proposed(item, agendaProposals.of(List.of(item.id())).get(item.id()));
     }
 
     @Override

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.council.item.ItemTitles;
-import org.hito.council.item.Paper;
+import org.hito.council.item.ItemDocument;
 import org.hito.council.round.Remark;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
@@ -39,7 +39,7 @@ class RoundAside implements TaskAside {
     }
 
     @Override
-    public Optional<String> elsewhere(TaskFacts task) {
+    public Optional<String> alternativePage(TaskFacts task) {
         return task.seat() == null
                 ? Optional.empty()
                 : rounds.last(UUID.fromString(task.businessKey())).map(it -> "/rounds/" + it.id());
@@ -49,8 +49,8 @@ class RoundAside implements TaskAside {
         List<Line> lines = new ArrayList<>();
         lines.add(new Line(
                 titles.say(round.item().title()), say("council.aside.round", round.number()), "/rounds/" + round.id()));
-        for (Paper paper : round.item().papers()) {
-            lines.add(new Line(titles.say(paper.name()), null, paper.href()));
+        for (ItemDocument itemDocument : round.item().papers()) {
+            lines.add(new Line(titles.say(itemDocument.name()), null, itemDocument.href()));
         }
         List<Line> remarks = rounds.of(round).stream()
                 .filter(other -> other.openedAt().isBefore(round.openedAt()))

@@ -16,7 +16,7 @@ class SessionAside implements TaskAside {
     }
 
     @Override
-    public Optional<String> elsewhere(TaskFacts task) {
+    public Optional<String> alternativePage(TaskFacts task) {
         return task.process().equals("council-session")
                 ? Optional.of("/sessions/" + task.businessKey())
                 : Optional.empty();

@@ -10,7 +10,7 @@ import org.hito.council.item.ItemTitles;
 import org.hito.council.round.CloseRound;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
-import org.hito.council.round.RoundStandings;
+import org.hito.council.round.RoundContextLoader;
 import org.hito.platform.CurrentActor;
 import org.hito.workflow.task.AwaitedAct;
 import org.hito.workflow.task.AwaitedActs;
@@ -34,7 +34,7 @@ class VotesWithoutQuorum implements AwaitedActs {
     private final JdbcClient jdbc;
     private final Bodies bodies;
     private final RoundList rounds;
-    private final RoundStandings standings;
+    private final RoundContextLoader standings;
     private final ItemTitles titles;
     private final CurrentActor actor;
     private final Commands commands;
@@ -43,7 +43,7 @@ class VotesWithoutQuorum implements AwaitedActs {
             JdbcClient jdbc,
             Bodies bodies,
             RoundList rounds,
-            RoundStandings standings,
+            RoundContextLoader standings,
             ItemTitles titles,
             CurrentActor actor,
             Commands commands) {

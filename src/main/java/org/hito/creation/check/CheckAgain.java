@@ -3,7 +3,7 @@ package org.hito.creation.check;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.hito.council.rule.Reason;
+import org.hito.council.rule.RuleMessage;
 import org.hito.initiative.Phase;
 import org.hito.platform.StateMoved;
 import org.springframework.context.MessageSource;
@@ -42,13 +42,13 @@ public class CheckAgain {
         if (phase == Phase.IMPLEMENTATION || checks.of(initiative, phase, round).isEmpty()) {
             return;
         }
-        List<Reason> before = checks.gaps(initiative, phase, round);
+        List<RuleMessage> before = checks.gaps(initiative, phase, round);
         if (phase == Phase.MOBILISATION) {
             mobilisation.execute(initiative, round, processDefinition);
         } else {
             readiness.execute(initiative, round, processDefinition);
         }
-        List<Reason> after = checks.gaps(initiative, phase, round);
+        List<RuleMessage> after = checks.gaps(initiative, phase, round);
         String opened = after.stream()
                 // A correction removes no step. An earlier version of Hito stored such a point as missing.
                 .filter(it -> !before.contains(it) && !NotAssessed.is(it.key()))

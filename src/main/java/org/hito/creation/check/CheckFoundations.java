@@ -2,7 +2,7 @@ package org.hito.creation.check;
 
 import java.util.List;
 import java.util.UUID;
-import org.hito.council.rule.Reason;
+import org.hito.council.rule.RuleMessage;
 import org.hito.initiative.DesignedThings;
 import org.hito.initiative.Phase;
 import org.springframework.stereotype.Component;
@@ -24,11 +24,11 @@ public class CheckFoundations {
     /** Returns true if nothing is missing. */
     @Transactional(propagation = Propagation.MANDATORY)
     public boolean execute(UUID initiative, int round) {
-        List<Reason> missing = designed.stream()
+        List<RuleMessage> missing = designed.stream()
                 .flatMap(it -> it.missing(initiative).stream())
-                .map(it -> new Reason(it, List.of()))
+                .map(it -> new RuleMessage(it, List.of()))
                 .toList();
-        List<Reason> told = missing.isEmpty() ? List.of(new Reason("founding.all-there", List.of())) : missing;
+        List<RuleMessage> told = missing.isEmpty() ? List.of(new RuleMessage("founding.all-there", List.of())) : missing;
         PhaseCheck check = new PhaseCheck(
                 PhaseCheck.Kind.READINESS, missing.isEmpty(), told, missing, "designed-things", List.of());
         checks.keep(initiative, Phase.IMPLEMENTATION, round, check, List.of());

@@ -3,7 +3,7 @@ package org.hito.creation.check;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.council.rule.Reason;
+import org.hito.council.rule.RuleMessage;
 import org.hito.initiative.Phase;
 import org.hito.organisation.register.ActorKindsPolicy;
 import org.hito.organisation.register.ActorRegister;
@@ -37,9 +37,9 @@ public class CheckMobilisation {
     public boolean execute(UUID initiative, int round, String processDefinitionId) {
         var kinds = ActorKindsPolicy.check(
                 register.of(initiative).stream().map(RegisteredActor::actor).toList());
-        List<Reason> missing =
+        List<RuleMessage> missing =
                 kinds.met() || entries.newest(initiative, "identify-actors").isPresent()
-                        ? kinds.reasons().stream().map(Reason::of).toList()
+                        ? kinds.reasons().stream().map(RuleMessage::of).toList()
                         : List.of(NotAssessed.of("MEMBER_KINDS"));
         PhaseCheck actorKinds =
                 new PhaseCheck(PhaseCheck.Kind.ACTOR_KINDS, kinds.met(), missing, missing, "actor-kinds", List.of());
@@ -49,7 +49,7 @@ public class CheckMobilisation {
                 .<JsonNode>map(FormEntry::data)
                 .orElse(null);
         if (assessment == null) {
-            List<Reason> unknown = List.of(NotAssessed.of("environment"));
+            List<RuleMessage> unknown = List.of(NotAssessed.of("environment"));
             checks.keep(
                     initiative,
                     Phase.MOBILISATION,

@@ -1,7 +1,7 @@
 package org.hito.creation.check;
 
 import java.util.UUID;
-import org.hito.council.rule.Reason;
+import org.hito.council.rule.RuleMessage;
 import org.hito.initiative.Phase;
 import org.hito.organisation.register.ActorRegister;
 import org.hito.workflow.engine.Decisions;
@@ -37,7 +37,7 @@ public class CheckReadiness {
         PhaseCheck found = PhaseReadiness.check(
                 evaluation, form -> entries.newest(initiative, form).isPresent());
         boolean complete = found.gaps().stream().noneMatch(it -> NotAssessed.is(it.key()));
-        PhaseCheck readiness = complete ? found : found.precededBy(Reason.of("creation.check.steps-not-entered"));
+        PhaseCheck readiness = complete ? found : found.precededBy(RuleMessage.of("creation.check.steps-not-entered"));
         checks.keep(initiative, Phase.STRUCTURING, round, readiness, inputs);
         return readiness.met();
     }

@@ -3,7 +3,7 @@ package org.hito.creation.check;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.hito.council.rule.Reason;
+import org.hito.council.rule.RuleMessage;
 import org.hito.workflow.engine.Decisions;
 import org.hito.workflow.engine.Decisions.Evaluation;
 import tools.jackson.databind.JsonNode;
@@ -27,7 +27,7 @@ public final class EnvironmentViability {
     }
 
     static PhaseCheck check(Evaluation evaluation) {
-        List<Reason> reasons =
+        List<RuleMessage> reasons =
                 evaluation.rows().stream().map(row -> reason(evaluation, row)).toList();
         boolean met =
                 evaluation.rows().stream().allMatch(row -> row.text("verdict").equals("FAVOURABLE"));
@@ -40,7 +40,7 @@ public final class EnvironmentViability {
                 evaluation.rules());
     }
 
-    static Reason reason(Evaluation evaluation, Decisions.Row row) {
-        return new Reason("reason." + evaluation.decision() + "." + row.text("reason"), List.of());
+    static RuleMessage reason(Evaluation evaluation, Decisions.Row row) {
+        return new RuleMessage("reason." + evaluation.decision() + "." + row.text("reason"), List.of());
     }
 }

@@ -1,6 +1,6 @@
 package org.hito.creation.check;
 
-import org.hito.council.rule.Reason;
+import org.hito.council.rule.RuleMessage;
 
 /** The finding for a point whose step was not done. A table would read the missing answers as "no". */
 public final class NotAssessed {
@@ -9,8 +9,8 @@ public final class NotAssessed {
 
     private NotAssessed() {}
 
-    static Reason of(String point) {
-        return Reason.of("creation.check." + point + SUFFIX);
+    static RuleMessage of(String point) {
+        return RuleMessage.of("creation.check." + point + SUFFIX);
     }
 
     public static boolean is(String reasonKey) {

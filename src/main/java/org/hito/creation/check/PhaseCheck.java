@@ -2,7 +2,7 @@ package org.hito.creation.check;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.hito.council.rule.Reason;
+import org.hito.council.rule.RuleMessage;
 
 /**
  * The result of a phase check. A gap never blocks an initiative, but must be justified in the dossier.
@@ -13,10 +13,10 @@ import org.hito.council.rule.Reason;
  * @param rules rows of the table that applied
  */
 public record PhaseCheck(
-        Kind kind, boolean met, List<Reason> reasons, List<Reason> gaps, String source, List<String> rules) {
+        Kind kind, boolean met, List<RuleMessage> reasons, List<RuleMessage> gaps, String source, List<String> rules) {
 
     /** The same findings after a sentence that qualifies them. */
-    PhaseCheck precededBy(Reason caveat) {
+    PhaseCheck precededBy(RuleMessage caveat) {
         return new PhaseCheck(
                 kind, met, Stream.concat(Stream.of(caveat), reasons.stream()).toList(), gaps, source, rules);
     }

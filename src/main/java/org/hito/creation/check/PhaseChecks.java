@@ -5,7 +5,7 @@ import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
-import org.hito.council.rule.Reason;
+import org.hito.council.rule.RuleMessage;
 import org.hito.initiative.Phase;
 import org.hito.platform.Sha256;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -49,7 +49,7 @@ public class PhaseChecks {
                 .with("sha256", Sha256.hex(finding))
                 .with("inputs", inputs)
                 .with("rules", check.rules())
-                .with("reasons", check.reasons().stream().map(Reason::key).toList())
+                .with("reasons", check.reasons().stream().map(RuleMessage::key).toList())
                 .reference(check.source()));
     }
 
@@ -62,7 +62,7 @@ public class PhaseChecks {
     }
 
     /** What is missing, in the order of the checks. */
-    List<Reason> gaps(UUID initiative, Phase phase, int round) {
+    List<RuleMessage> gaps(UUID initiative, Phase phase, int round) {
         return of(initiative, phase, round).stream()
                 .flatMap(it -> it.gaps().stream())
                 .toList();

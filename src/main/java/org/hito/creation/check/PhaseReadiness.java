@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.StreamSupport;
-import org.hito.council.rule.Reason;
+import org.hito.council.rule.RuleMessage;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.ActorKindsPolicy;
 import org.hito.organisation.register.KindGroup;
@@ -95,7 +95,7 @@ public final class PhaseReadiness {
                 PhaseCheck.Kind.READINESS, gaps.isEmpty(), reasons, gaps, evaluation.reference(), evaluation.rules());
     }
 
-    private static Reason reason(Evaluation evaluation, Decisions.Row row, Predicate<String> done) {
+    private static RuleMessage reason(Evaluation evaluation, Decisions.Row row, Predicate<String> done) {
         String point = String.valueOf(row.outputs().get("point"));
         String form = FORMS.get(point);
         return row.is("met") || form == null || done.test(form)

@@ -3,7 +3,7 @@ package org.hito.creation.direction;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
-import org.hito.council.condition.HandOnConditions;
+import org.hito.council.condition.ReassignConditions;
 import org.hito.council.round.RecuseDirector;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.PassDirection;
@@ -23,11 +23,11 @@ import org.springframework.transaction.annotation.Transactional;
 class HandOver {
 
     private final RecuseDirector recuse;
-    private final HandOnConditions conditions;
+    private final ReassignConditions conditions;
     private final InboxTasks tasks;
     private final PassDirection direction;
 
-    HandOver(RecuseDirector recuse, HandOnConditions conditions, InboxTasks tasks, PassDirection direction) {
+    HandOver(RecuseDirector recuse, ReassignConditions conditions, InboxTasks tasks, PassDirection direction) {
         this.recuse = recuse;
         this.conditions = conditions;
         this.tasks = tasks;

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.UUID;
-import org.hito.council.rule.Reason;
+import org.hito.council.rule.RuleMessage;
 import org.hito.creation.check.PhaseChecks;
 import org.hito.creation.phase.Registrations;
 import org.hito.creation.phase.Remarks;
@@ -102,7 +102,7 @@ public class DossierContent {
                 .map(it -> new Finding(
                         it.kind().name(),
                         it.met(),
-                        it.reasons().stream().map(Reason::key).toList(),
+                        it.reasons().stream().map(RuleMessage::key).toList(),
                         it.source(),
                         it.rules()))
                 .toList();

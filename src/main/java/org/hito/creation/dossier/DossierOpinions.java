@@ -53,11 +53,11 @@ class DossierOpinions {
             ObjectNode one = advisers.addObject()
                     .put("person", adviser.person().toString())
                     .put("institution", adviser.institution());
-            Adviser.Given given = adviser.given();
-            if (given != null) {
-                one.put("opinion", given.opinion().name())
-                        .put("grounds", given.grounds())
-                        .put("at", given.at().toString());
+            Adviser.Answer answer = adviser.given();
+            if (answer != null) {
+                one.put("opinion", answer.opinion().name())
+                        .put("grounds", answer.grounds())
+                        .put("at", answer.at().toString());
             }
         }
     }

@@ -44,7 +44,7 @@ public class VisibleDossiers {
     public Initiative initiative(UUID id) {
         Initiative initiative = access.visible(id);
         if (access.sight(initiative) == Sight.BODY) {
-            rounds.papersOfInitiativeMustBeOpen(id);
+            rounds.requireDossierAccess(id);
         }
         return initiative;
     }
@@ -76,7 +76,7 @@ public class VisibleDossiers {
         FrozenDossier dossier = newest(submitted(initiative), phase, round)
                 .orElseThrow(() -> new NotFound("problem.dossier-not-found"));
         if (access.sight(initiative) == Sight.BODY) {
-            rounds.papersMustBeOpen(dossier.item());
+            rounds.requireDocumentAccess(dossier.item());
         }
         return dossier;
     }

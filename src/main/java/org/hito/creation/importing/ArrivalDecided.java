@@ -9,7 +9,7 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
 import org.hito.council.item.ItemKind;
-import org.hito.council.item.Successions;
+import org.hito.council.item.SupersededDecisions;
 import org.hito.council.round.RoundClosed;
 import org.hito.council.rule.Outcome;
 import org.hito.initiative.Initiatives;
@@ -25,15 +25,15 @@ import org.springframework.transaction.annotation.Transactional;
 class ArrivalDecided {
 
     private final ArrivalRegister arrivals;
-    private final Successions successions;
+    private final SupersededDecisions supersededDecisions;
     private final Initiatives initiatives;
     private final Notices notices;
     private final AuditLog auditLog;
 
     ArrivalDecided(
-            ArrivalRegister arrivals, Successions successions, Initiatives initiatives, Notices notices, AuditLog auditLog) {
+            ArrivalRegister arrivals, SupersededDecisions supersededDecisions, Initiatives initiatives, Notices notices, AuditLog auditLog) {
         this.arrivals = arrivals;
-        this.successions = successions;
+        this.supersededDecisions = supersededDecisions;
         this.initiatives = initiatives;
         this.notices = notices;
         this.auditLog = auditLog;
@@ -49,7 +49,7 @@ class ArrivalDecided {
 
     /** Finds the import if the chair put the same matter to the vote again. */
     private Optional<Arrival> again(UUID item) {
-        return Optional.ofNullable(successions.of(List.of(item)).earlier().get(item))
+        return Optional.ofNullable(supersededDecisions.of(List.of(item)).earlier().get(item))
                 .flatMap(it -> arrivals.ofItem(it.item()))
                 .map(it -> {
                     arrivals.asked(it.initiative(), item);

@@ -10,8 +10,8 @@ import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
-import org.hito.council.item.ComposedLines;
-import org.hito.council.item.ComposedTitles;
+import org.hito.council.item.MessageLineTemplates;
+import org.hito.council.item.TitleTemplates;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.Question;
 import org.hito.council.round.PutToVote;
@@ -40,7 +40,7 @@ import org.springframework.transaction.annotation.Transactional;
         page = "/initiatives/{id}/arrival/ask",
         operation = "arrival_ask",
         notice = "creation.arrival.asked")
-public class AskToConfirm implements ButtonCommand<ArrivalSubject, Arrival>, ComposedTitles {
+public class AskToConfirm implements ButtonCommand<ArrivalSubject, Arrival>, TitleTemplates {
 
     private final ArrivalRegister arrivals;
     private final Initiatives initiatives;
@@ -206,7 +206,7 @@ public class AskToConfirm implements ButtonCommand<ArrivalSubject, Arrival>, Com
 
     @Override
     public List<String> lines(Locale language) {
-        return ComposedLines.of(
+        return MessageLineTemplates.of(
                 texts,
                 language,
                 "creation.arrival.item.stands",

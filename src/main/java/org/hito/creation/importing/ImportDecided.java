@@ -10,7 +10,7 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
 import org.hito.council.item.ItemKind;
-import org.hito.council.item.Successions;
+import org.hito.council.item.SupersededDecisions;
 import org.hito.council.round.RoundClosed;
 import org.hito.council.rule.Outcome;
 import org.hito.initiative.Initiatives;
@@ -37,7 +37,7 @@ class ImportDecided {
     private final PastImports imports;
     private final ImportBatches batches;
     private final ImportAnnulment annulment;
-    private final Successions successions;
+    private final SupersededDecisions supersededDecisions;
     private final Initiatives initiatives;
     private final Team team;
     private final Notices notices;
@@ -48,7 +48,7 @@ class ImportDecided {
             PastImports imports,
             ImportBatches batches,
             ImportAnnulment annulment,
-            Successions successions,
+            SupersededDecisions supersededDecisions,
             Initiatives initiatives,
             Team team,
             Notices notices,
@@ -57,7 +57,7 @@ class ImportDecided {
         this.imports = imports;
         this.batches = batches;
         this.annulment = annulment;
-        this.successions = successions;
+        this.supersededDecisions = supersededDecisions;
         this.initiatives = initiatives;
         this.team = team;
         this.notices = notices;
@@ -88,7 +88,7 @@ class ImportDecided {
 
     /** The chair may have put the same question to the vote again, which makes a new item. */
     private UUID earlier(UUID item) {
-        Successions.Link link = successions.of(List.of(item)).earlier().get(item);
+        SupersededDecisions.Link link = supersededDecisions.of(List.of(item)).earlier().get(item);
         return link == null ? item : link.item();
     }
 

@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 import org.hito.audit.AuditStream;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
-import org.hito.council.item.ComposedLines;
-import org.hito.council.item.ComposedTitles;
+import org.hito.council.item.MessageLineTemplates;
+import org.hito.council.item.TitleTemplates;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.Question;
 import org.hito.council.round.PutToVote;
@@ -20,7 +20,7 @@ import org.springframework.stereotype.Component;
 
 /** Writes the matters that ask the council about imported workbooks, and opens their votes. */
 @Component
-class ImportQuestions implements ComposedTitles {
+class ImportQuestions implements TitleTemplates {
 
     static final String ASKED = "initiative.past-confirmation-asked";
     static final String ANNULMENT_ASKED = "initiative.past-annulment-asked";
@@ -99,7 +99,7 @@ class ImportQuestions implements ComposedTitles {
 
     @Override
     public List<String> lines(Locale language) {
-        return ComposedLines.of(texts, language, LEAD, REQUEST, ANNULMENT_REQUEST);
+        return MessageLineTemplates.of(texts, language, LEAD, REQUEST, ANNULMENT_REQUEST);
     }
 
     private String say(String key, Object... arguments) {

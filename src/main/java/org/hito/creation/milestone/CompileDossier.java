@@ -8,7 +8,7 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
 import org.hito.council.item.ItemKind;
-import org.hito.council.item.Paper;
+import org.hito.council.item.ItemDocument;
 import org.hito.council.item.Question;
 import org.hito.council.round.OpenItem;
 import org.hito.creation.dossier.DossierContent;
@@ -131,7 +131,7 @@ public class CompileDossier {
                 round,
                 itemText.title(initiative, phase),
                 text,
-                List.of(new Paper(itemText.paper(phase, round), href, sha256)),
+                List.of(new ItemDocument(itemText.paper(phase, round), href, sha256)),
                 firms(initiative.id()),
                 initiative.directing(),
                 supersedes);

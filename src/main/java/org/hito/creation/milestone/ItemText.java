@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
-import org.hito.council.item.ComposedLines;
-import org.hito.council.item.ComposedTitles;
+import org.hito.council.item.MessageLineTemplates;
+import org.hito.council.item.TitleTemplates;
 import org.hito.creation.phase.Reopening;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Phase;
@@ -21,7 +21,7 @@ import tools.jackson.databind.node.MissingNode;
  * the round, in the submitter's language.
  */
 @Component
-class ItemText implements ComposedTitles {
+class ItemText implements TitleTemplates {
 
     private static final int POINTS = 4;
     private static final String TITLE = "creation.item.title";
@@ -38,7 +38,7 @@ class ItemText implements ComposedTitles {
 
     @Override
     public List<String> lines(Locale language) {
-        return ComposedLines.of(
+        return MessageLineTemplates.of(
                 messages,
                 language,
                 "creation.item.risks",

@@ -10,7 +10,7 @@ import java.util.UUID;
 import org.hito.council.advisory.AdviceQuestion;
 import org.hito.council.advisory.AskAdvisers;
 import org.hito.council.body.Bodies;
-import org.hito.council.item.Paper;
+import org.hito.council.item.ItemDocument;
 import org.hito.creation.dossier.Dossiers;
 import org.hito.creation.dossier.FrozenDossier;
 import org.hito.creation.dossier.FrozenDossiers;
@@ -115,7 +115,7 @@ public class RequestOpinions {
     }
 
     /** The submitted dossiers of earlier phases, which advisers may read. */
-    private List<Paper> papers(UUID initiative, Phase phase) {
+    private List<ItemDocument> papers(UUID initiative, Phase phase) {
         List<FrozenDossier> all = frozen.of(initiative);
         return Arrays.stream(Phase.values())
                 .filter(it -> it.compareTo(phase) < 0)
@@ -124,7 +124,7 @@ public class RequestOpinions {
                         .reduce((earlier, later) -> later)
                         .orElse(null))
                 .filter(Objects::nonNull)
-                .map(it -> new Paper(
+                .map(it -> new ItemDocument(
                         itemText.paper(it.phase(), it.round()),
                         "/initiatives/%s/dossier?phase=%s&round=%d".formatted(initiative, it.phase(), it.round()),
                         it.sha256()))

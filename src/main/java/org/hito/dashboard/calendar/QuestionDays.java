@@ -5,7 +5,7 @@ import java.time.LocalDate;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.council.item.ItemTitles;
-import org.hito.council.item.ReaderScope;
+import org.hito.council.item.ItemVisibilitySql;
 import org.hito.dashboard.calendar.Dated.Kind;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Rows;
@@ -23,7 +23,7 @@ class QuestionDays {
               WHERE r.status = 'OPEN' AND NOT r.in_session AND r.deadline >= span.begins AND r.deadline < span.ends AND %s
               ORDER BY r.deadline, r.id LIMIT :most) found
             """
-                    .formatted(DaysAsked.SPANS, ReaderScope.over("r.id", ""));
+                    .formatted(DaysAsked.SPANS, ItemVisibilitySql.visibleCondition("r.id", ""));
 
     private static final String REVIEWS =
             """
@@ -32,18 +32,18 @@ class QuestionDays {
               WHERE r.status = 'CLOSED' AND w.due BETWEEN span.first AND span.last AND %s
               ORDER BY w.due, r.id LIMIT :most) found
             """
-                    .formatted(DaysAsked.SPANS, ReaderScope.over("r.id", ""));
+                    .formatted(DaysAsked.SPANS, ItemVisibilitySql.visibleCondition("r.id", ""));
 
     record Vote(UUID id, Instant deadline, String title) {}
 
     record Review(UUID id, LocalDate due, String title) {}
 
     private final JdbcClient jdbc;
-    private final ReaderScope scope;
+    private final ItemVisibilitySql scope;
     private final ItemTitles titles;
     private final CommunityCalendar calendar;
 
-    QuestionDays(JdbcClient jdbc, ReaderScope scope, ItemTitles titles, CommunityCalendar calendar) {
+    QuestionDays(JdbcClient jdbc, ItemVisibilitySql scope, ItemTitles titles, CommunityCalendar calendar) {
         this.jdbc = jdbc;
         this.scope = scope;
         this.titles = titles;

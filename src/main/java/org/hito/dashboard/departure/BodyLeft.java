@@ -10,7 +10,7 @@ import org.hito.council.body.BodyKind;
 import org.hito.council.body.Position;
 import org.hito.council.body.Seat;
 import org.hito.council.rule.Outcome;
-import org.hito.council.rule.SeatStanding;
+import org.hito.council.rule.SeatVoteState;
 import org.hito.council.rule.Tally;
 import org.hito.council.rule.TallyPolicy;
 
@@ -77,7 +77,7 @@ record BodyLeft(Body body, List<SeatLeft> seats, Tally before, Tally after) {
         return POLICY.tally(
                 body.rule(),
                 seats.stream()
-                        .map(it -> new SeatStanding(
+                        .map(it -> new SeatVoteState(
                                 it.position() == Position.CHAIR,
                                 it.holder() != null,
                                 it.holder() != null && never.contains(it.holder()),

@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.council.body.ReachableRule;
-import org.hito.council.rule.Reason;
+import org.hito.council.body.RuleReachability;
+import org.hito.council.rule.RuleMessage;
 import org.hito.dashboard.departure.BodyLeft.SeatLeft;
 import org.hito.dashboard.departure.Drill.BodyAfter;
 import org.hito.dashboard.departure.Drill.LostAction;
@@ -147,10 +147,10 @@ public class RunDrill {
     }
 
     private BodyAfter body(BodyLeft it) {
-        List<Reason> reasons = it.approves() || it.advises()
+        List<RuleMessage> reasons = it.approves() || it.advises()
                 ? List.of()
                 : it.after().quorumPossible()
-                        ? ReachableRule.beyond(it.body(), it.seatsAfter())
+                        ? RuleReachability.unreachable(it.body(), it.seatsAfter())
                         : it.after().reasons();
         return new BodyAfter(
                 it.body().id(),
@@ -168,7 +168,7 @@ public class RunDrill {
                 it.stops(),
                 it.losesChair(),
                 reasons.stream()
-                        .map(reason -> reason.in(messages, LocaleContextHolder.getLocale()))
+                        .map(ruleMessage -> ruleMessage.in(messages, LocaleContextHolder.getLocale()))
                         .toList());
     }
 

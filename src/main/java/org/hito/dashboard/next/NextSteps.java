@@ -12,7 +12,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.council.body.WhoCan;
+import org.hito.council.body.TaskAssigneeFinder;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
 import org.hito.council.round.RoundStatus;
@@ -59,7 +59,7 @@ public class NextSteps {
     private final RoundList rounds;
     private final InboxTasks tasks;
     private final MyTasks myTasks;
-    private final WhoCan whoCan;
+    private final TaskAssigneeFinder taskAssigneeFinder;
     private final People people;
     private final TaskNames names;
     private final TaskThings things;
@@ -71,7 +71,7 @@ public class NextSteps {
             RoundList rounds,
             InboxTasks tasks,
             MyTasks myTasks,
-            WhoCan whoCan,
+            TaskAssigneeFinder taskAssigneeFinder,
             People people,
             TaskNames names,
             TaskThings things,
@@ -81,7 +81,7 @@ public class NextSteps {
         this.rounds = rounds;
         this.tasks = tasks;
         this.myTasks = myTasks;
-        this.whoCan = whoCan;
+        this.taskAssigneeFinder = taskAssigneeFinder;
         this.people = people;
         this.names = names;
         this.things = things;
@@ -149,7 +149,7 @@ public class NextSteps {
                 .map(MyTasks.TaskView::id)
                 .collect(Collectors.toSet());
         Map<String, Set<UUID>> who =
-                whoCan.of(grouped.values().stream().flatMap(List::stream).toList());
+                taskAssigneeFinder.of(grouped.values().stream().flatMap(List::stream).toList());
         Map<UUID, PersonView> names =
                 people.all(who.values().stream().flatMap(Set::stream).collect(Collectors.toSet()));
         Map<String, Thing> about =

@@ -9,7 +9,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.council.round.ClosedPapers;
+import org.hito.council.round.RestrictedDocuments;
 import org.hito.council.round.RoundAccess;
 import org.hito.dashboard.help.Guide;
 import org.hito.initiative.Destination;
@@ -123,7 +123,7 @@ class PageSearch {
         }
         List<Initiative> found = initiatives.all(ids);
         Map<UUID, Sight> sights = access.sights(found);
-        Map<UUID, ClosedPapers> recusals = sights.containsValue(Sight.BODY) ? rounds.papersClosed(ids) : Map.of();
+        Map<UUID, RestrictedDocuments> recusals = sights.containsValue(Sight.BODY) ? rounds.restrictedDocuments(ids) : Map.of();
         return found.stream()
                 .sorted(Comparator.comparingInt(it -> ids.indexOf(it.id())))
                 .map(it -> {
@@ -132,7 +132,7 @@ class PageSearch {
                             it,
                             sight,
                             sight == Sight.BODY
-                                    && recusals.getOrDefault(it.id(), ClosedPapers.NONE)
+                                    && recusals.getOrDefault(it.id(), RestrictedDocuments.NONE)
                                             .all());
                 });
     }

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
-import org.hito.council.round.ClosedPapers;
+import org.hito.council.round.RestrictedDocuments;
 import org.hito.council.round.RoundAccess;
 import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.project.register.ProjectList;
@@ -43,10 +43,10 @@ class AlertAccess {
                 }
             }
         });
-        Map<UUID, ClosedPapers> recusals =
-                byYear.isEmpty() ? Map.of() : rounds.papersClosed(Set.copyOf(byYear.values()));
+        Map<UUID, RestrictedDocuments> recusals =
+                byYear.isEmpty() ? Map.of() : rounds.restrictedDocuments(Set.copyOf(byYear.values()));
         byYear.values()
-                .removeIf(it -> recusals.getOrDefault(it, ClosedPapers.NONE).all());
+                .removeIf(it -> recusals.getOrDefault(it, RestrictedDocuments.NONE).all());
         byProject.values().retainAll(projects.seen(Set.copyOf(byProject.values())));
         readable.addAll(byYear.keySet());
         readable.addAll(byProject.keySet());

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import org.hito.council.round.ClosedPapers;
+import org.hito.council.round.RestrictedDocuments;
 import org.hito.council.round.RoundAccess;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
@@ -81,8 +81,8 @@ public class RecordStatuses {
         if (sights.isEmpty()) {
             return List.of();
         }
-        Map<UUID, ClosedPapers> recusals =
-                sights.containsValue(Sight.BODY) ? past.now(() -> rounds.papersClosed(sights.keySet())) : Map.of();
+        Map<UUID, RestrictedDocuments> recusals =
+                sights.containsValue(Sight.BODY) ? past.now(() -> rounds.restrictedDocuments(sights.keySet())) : Map.of();
         Map<UUID, List<ProjectSummary>> projectsOf = readableProjects(sights.keySet());
         Thresholds thresholds = new Thresholds(decisions);
         List<RecordStatus> records = new ArrayList<>();
@@ -95,7 +95,7 @@ public class RecordStatuses {
             Rater rater = new Rater(facts, thresholds);
             RunningYear year = facts.year();
             boolean recused = sights.get(id) == Sight.BODY
-                    && recusals.getOrDefault(id, ClosedPapers.NONE).all();
+                    && recusals.getOrDefault(id, RestrictedDocuments.NONE).all();
             if (year != null && !recused) {
                 year.actions().forEach(it -> records.add(rater.action(year, it)));
             }

@@ -13,7 +13,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import org.hito.council.condition.ConditionList;
 import org.hito.council.condition.ConditionStatus;
-import org.hito.council.condition.FollowedCondition;
+import org.hito.council.condition.TrackedCondition;
 import org.hito.dashboard.timeline.Coming.Kind;
 import org.hito.dashboard.timeline.Coming.Lack;
 import org.hito.initiative.Initiative;
@@ -185,7 +185,7 @@ class ComingThings {
                 .toList();
     }
 
-    private static Coming condition(FollowedCondition it, Initiative initiative) {
+    private static Coming condition(TrackedCondition it, Initiative initiative) {
         return coming(Kind.CONDITION, it.text(), initiative, it.due(), "/conditions/" + it.id(), List.of());
     }
 

@@ -19,9 +19,9 @@ import org.hito.council.item.Item;
 import org.hito.council.round.AgendaItems;
 import org.hito.council.round.RoundList;
 import org.hito.council.round.RoundList.Open;
-import org.hito.council.session.Proposal;
+import org.hito.council.session.AgendaProposal;
 import org.hito.council.session.ProposeForAgenda;
-import org.hito.council.session.ProposeForAgenda.Standing;
+import org.hito.council.session.ProposeForAgenda.AgendaCandidates;
 import org.hito.council.session.SessionAccess;
 import org.hito.council.session.WithdrawProposal;
 import org.hito.initiative.Initiative;
@@ -55,7 +55,7 @@ public class CouncilAhead {
             UUID initiative,
             String initiativeName,
             String path,
-            @Nullable Proposal proposal,
+            @Nullable AgendaProposal proposal,
             boolean mayPropose,
             boolean mayWithdraw,
             boolean inWriting) {}
@@ -174,7 +174,7 @@ public class CouncilAhead {
     }
 
     private Council council(Body body, @Nullable Next next, Map<UUID, String> names, List<Coming> coming) {
-        Standing standing = propose.standing(body.id(), names.keySet());
+        AgendaCandidates agendaCandidates = propose.candidates(body.id(), names.keySet());
         Map<UUID, UUID> open = rounds.openIn(names.keySet()).stream().collect(toMap(Open::item, Open::id));
         return new Council(
                 body.id(),
@@ -182,8 +182,8 @@ public class CouncilAhead {
                 next,
                 next != null && sessionAccess.sees(next.id()),
                 sessionAccess.convenes(body),
-                next == null ? List.of() : matters(items.all(next.items()), names, open, standing),
-                matters(standing.waiting(), names, open, standing),
+                next == null ? List.of() : matters(items.all(next.items()), names, open, agendaCandidates),
+                matters(agendaCandidates.waiting(), names, open, agendaCandidates),
                 coming.stream()
                         .sorted(Comparator.comparing((Coming it) -> !it.ready())
                                 .thenComparing(it -> it.lacks().size())
@@ -191,7 +191,7 @@ public class CouncilAhead {
                         .toList());
     }
 
-    private List<Matter> matters(List<Item> items, Map<UUID, String> names, Map<UUID, UUID> open, Standing standing) {
+    private List<Matter> matters(List<Item> items, Map<UUID, String> names, Map<UUID, UUID> open, AgendaCandidates agendaCandidates) {
         List<Matter> matters = new ArrayList<>();
         for (Item item : items) {
             UUID initiative = item.initiative();
@@ -203,12 +203,12 @@ public class CouncilAhead {
                         initiative,
                         name,
                         voting ? "/rounds/" + open.get(item.id()) : "/initiatives/" + initiative,
-                        standing.proposed().get(item.id()),
-                        commands.permits(ProposeForAgenda.class, new ProposeForAgenda.Candidate(item, standing)),
+                        agendaCandidates.proposed().get(item.id()),
+                        commands.permits(ProposeForAgenda.class, new ProposeForAgenda.Candidate(item, agendaCandidates)),
                         commands.permits(
                                 WithdrawProposal.class,
                                 new WithdrawProposal.Proposed(
-                                        item, standing.proposed().get(item.id()))),
+                                        item, agendaCandidates.proposed().get(item.id()))),
                         voting));
             }
         }

@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.hito.council.body.WhoCan;
+import org.hito.council.body.TaskAssigneeFinder;
 import org.hito.council.item.ItemTitles;
 import org.hito.dashboard.next.Charges;
 import org.hito.dashboard.next.Charges.Charge;
@@ -42,7 +42,7 @@ class WhatWaits {
 
     private final TaskNames names;
     private final TaskThings things;
-    private final WhoCan whoCan;
+    private final TaskAssigneeFinder taskAssigneeFinder;
     private final Charges charges;
     private final ItemTitles titles;
     private final People people;
@@ -52,7 +52,7 @@ class WhatWaits {
     WhatWaits(
             TaskNames names,
             TaskThings things,
-            WhoCan whoCan,
+            TaskAssigneeFinder taskAssigneeFinder,
             Charges charges,
             ItemTitles titles,
             People people,
@@ -60,7 +60,7 @@ class WhatWaits {
             OpenStepLabels labels) {
         this.names = names;
         this.things = things;
-        this.whoCan = whoCan;
+        this.taskAssigneeFinder = taskAssigneeFinder;
         this.charges = charges;
         this.titles = titles;
         this.people = people;
@@ -125,7 +125,7 @@ class WhatWaits {
         Map<String, Thing> about =
                 things.of(together.stream().map(rows -> rows.get(0)).toList());
         Map<String, Set<UUID>> who =
-                whoCan.of(together.stream().flatMap(List::stream).toList());
+                taskAssigneeFinder.of(together.stream().flatMap(List::stream).toList());
         return together.stream()
                 .map(rows -> new Found(
                         rows.get(0).initiative(),

@@ -11,7 +11,7 @@ import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.Question;
-import org.hito.council.item.Successions;
+import org.hito.council.item.SupersededDecisions;
 import org.hito.council.round.PutToVote;
 import org.hito.council.round.RoundClosed;
 import org.hito.council.rule.Outcome;
@@ -54,7 +54,7 @@ public class RequestOverride implements InputCommand<ClusterService, SentOverrid
     private final TeamAccess access;
     private final Initiatives initiatives;
     private final PutToVote council;
-    private final Successions successions;
+    private final SupersededDecisions supersededDecisions;
     private final ServiceTrail trail;
     private final Notices notices;
     private final CurrentActor currentActor;
@@ -69,7 +69,7 @@ public class RequestOverride implements InputCommand<ClusterService, SentOverrid
             TeamAccess access,
             Initiatives initiatives,
             PutToVote council,
-            Successions successions,
+            SupersededDecisions supersededDecisions,
             ServiceTrail trail,
             Notices notices,
             CurrentActor currentActor,
@@ -82,7 +82,7 @@ public class RequestOverride implements InputCommand<ClusterService, SentOverrid
         this.access = access;
         this.initiatives = initiatives;
         this.council = council;
-        this.successions = successions;
+        this.supersededDecisions = supersededDecisions;
         this.trail = trail;
         this.notices = notices;
         this.currentActor = currentActor;
@@ -170,7 +170,7 @@ public class RequestOverride implements InputCommand<ClusterService, SentOverrid
     /** Finds the request behind a matter or behind one that it supersedes, so that the body's latest decision counts. */
     private Optional<ServiceOverride> asked(UUID item) {
         return overrides.ofItem(item).or(() -> Optional.ofNullable(
-                        successions.of(List.of(item)).earlier().get(item))
+                        supersededDecisions.of(List.of(item)).earlier().get(item))
                 .flatMap(it -> asked(it.item())));
     }
 

@@ -7,10 +7,10 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.hito.council.item.FrozenPapers;
+import org.hito.council.item.FrozenDocuments;
 import org.hito.council.item.Item;
-import org.hito.council.item.Paper;
-import org.hito.council.item.ReadablePapers;
+import org.hito.council.item.ItemDocument;
+import org.hito.council.item.FrozenDocumentRenderer;
 import org.hito.council.round.FinalDecisions;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ModelReleases;
@@ -21,7 +21,7 @@ import org.springframework.stereotype.Component;
 
 /** The document of a vote on a release. Its sealed text is the manifest, whose SHA-256 is the release's hash. */
 @Component
-class ReleasePaper implements FrozenPapers, ReadablePapers, FinalDecisions {
+class ReleasePaper implements FrozenDocuments, FrozenDocumentRenderer, FinalDecisions {
 
     private static final Pattern PATH = Pattern.compile("/model-releases/([0-9a-f-]{36})/changes");
 
@@ -31,8 +31,8 @@ class ReleasePaper implements FrozenPapers, ReadablePapers, FinalDecisions {
         this.releases = releases;
     }
 
-    static Paper of(ModelRelease release, String name) {
-        return new Paper(name, release.path() + "/changes", release.hash());
+    static ItemDocument of(ModelRelease release, String name) {
+        return new ItemDocument(name, release.path() + "/changes", release.hash());
     }
 
     @Override
@@ -51,8 +51,8 @@ class ReleasePaper implements FrozenPapers, ReadablePapers, FinalDecisions {
     }
 
     @Override
-    public Optional<Readable> read(String path) {
-        return find(path).map(it -> new Readable(it.description(), "modelling/change-list :: proof", it, List.of()));
+    public Optional<RenderedDocument> read(String path) {
+        return find(path).map(it -> new RenderedDocument(it.description(), "modelling/change-list :: proof", it, List.of()));
     }
 
     @Override

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
-import org.hito.council.item.ComposedLines;
-import org.hito.council.item.ComposedTitles;
+import org.hito.council.item.MessageLineTemplates;
+import org.hito.council.item.TitleTemplates;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.Question;
 import org.hito.modelling.comparison.FileChanges;
@@ -19,7 +19,7 @@ import org.springframework.stereotype.Component;
 
 /** Composes the matter on which the council votes for a release. Its standard lines are shown in each reader's language. */
 @Component
-class ReleaseQuestion implements ComposedTitles {
+class ReleaseQuestion implements TitleTemplates {
 
     private static final String TITLE = "model-vote.item.title";
     private static final String PAPER = "model-vote.item.paper";
@@ -76,12 +76,12 @@ class ReleaseQuestion implements ComposedTitles {
 
     @Override
     public List<String> frames(Locale language) {
-        return ComposedLines.of(messages, language, TITLE, PAPER);
+        return MessageLineTemplates.of(messages, language, TITLE, PAPER);
     }
 
     @Override
     public List<String> lines(Locale language) {
-        return ComposedLines.of(messages, language, REQUEST, PURPOSE, REASONS, SCOPE, EFFECT);
+        return MessageLineTemplates.of(messages, language, REQUEST, PURPOSE, REASONS, SCOPE, EFFECT);
     }
 
     private static int count(List<FileChanges> changes, String extension) {

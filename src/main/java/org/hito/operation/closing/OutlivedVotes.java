@@ -2,7 +2,7 @@ package org.hito.operation.closing;
 
 import java.util.List;
 import java.util.UUID;
-import org.hito.council.round.RoundToken;
+import org.hito.council.round.RoundProcess;
 import org.hito.council.round.RoundsOfInitiative;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Initiatives;
@@ -17,14 +17,14 @@ import org.springframework.transaction.support.TransactionTemplate;
 @Component
 class OutlivedVotes {
 
-    private final RoundToken token;
+    private final RoundProcess token;
     private final RoundsOfInitiative rounds;
     private final Initiatives initiatives;
     private final CurrentActor currentActor;
     private final TransactionTemplate transaction;
 
     OutlivedVotes(
-            RoundToken token,
+            RoundProcess token,
             RoundsOfInitiative rounds,
             Initiatives initiatives,
             CurrentActor currentActor,
@@ -38,7 +38,7 @@ class OutlivedVotes {
 
     @EventListener(ApplicationReadyEvent.class)
     void end() {
-        List<UUID> over = initiatives.statuses(token.asked()).entrySet().stream()
+        List<UUID> over = initiatives.statuses(token.initiativesWithOpenTasks()).entrySet().stream()
                 .filter(it -> it.getValue() == InitiativeStatus.CLOSED)
                 .map(it -> it.getKey())
                 .toList();

@@ -5,13 +5,13 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.hito.council.item.AnswersInWords;
+import org.hito.council.item.VoteExplanations;
 import org.hito.council.rule.Vote;
 import org.springframework.stereotype.Component;
 
 /** Explains the vote options on an annual report. Rejecting it closes the initiative, which voters should know beforehand. */
 @Component
-class AnswersOnReport implements AnswersInWords {
+class AnswersOnReport implements VoteExplanations {
 
     private final YearPapers papers;
     private final YearText text;

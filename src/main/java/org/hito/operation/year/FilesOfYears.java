@@ -29,6 +29,6 @@ class FilesOfYears implements ReadGrant {
         List<YearPaper> naming = papers.naming(document.initiative(), document.id());
         return !naming.isEmpty()
                 && access.sight(initiatives.get(document.initiative())).submittedOnly()
-                && naming.stream().map(YearPaper::item).anyMatch(item -> item == null || rounds.papersOpen(item));
+                && naming.stream().map(YearPaper::item).anyMatch(item -> item == null || rounds.mayReadDocuments(item));
     }
 }

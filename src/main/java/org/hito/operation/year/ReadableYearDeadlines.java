@@ -3,7 +3,7 @@ package org.hito.operation.year;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.council.round.ClosedPapers;
+import org.hito.council.round.RestrictedDocuments;
 import org.hito.council.round.RoundAccess;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.platform.CurrentActor;
@@ -29,11 +29,11 @@ class ReadableYearDeadlines {
                 || access.bodiesOf(actor.person()).isEmpty()) {
             return found;
         }
-        Map<UUID, ClosedPapers> closed = rounds.papersClosed(
+        Map<UUID, RestrictedDocuments> closed = rounds.restrictedDocuments(
                 found.stream().map(Deadline::initiative).distinct().toList());
         return found.stream()
                 .filter(it -> it.mine()
-                        || !closed.getOrDefault(it.initiative(), ClosedPapers.NONE)
+                        || !closed.getOrDefault(it.initiative(), RestrictedDocuments.NONE)
                                 .all())
                 .toList();
     }

@@ -61,7 +61,7 @@ public class VisibleYears {
     public List<Year> of(UUID id) {
         Initiative initiative = access.visible(id);
         if (access.sight(initiative) == Sight.BODY) {
-            rounds.papersOfInitiativeMustBeOpen(id);
+            rounds.requireDossierAccess(id);
         }
         return years.of(id);
     }
@@ -75,7 +75,7 @@ public class VisibleYears {
 
     /** Whether the current user is not recused from the years of an initiative that they see. */
     public boolean areReadable(UUID id) {
-        return access.sight(access.visible(id)) != Sight.BODY || !rounds.areClosed(id);
+        return access.sight(access.visible(id)) != Sight.BODY || !rounds.areRestricted(id);
     }
 
     public List<YearPaper> papers(Year year) {
@@ -98,7 +98,7 @@ public class VisibleYears {
                 .findFirst()
                 .orElseThrow(() -> missing(of, number));
         if (paper.item() != null) {
-            rounds.papersMustBeOpen(paper.item());
+            rounds.requireDocumentAccess(paper.item());
         }
         try {
             return new Frozen(paper, json.readValue(paper.content(), YearView.class), paper.intact());
@@ -114,7 +114,7 @@ public class VisibleYears {
                 .filter(it -> path.equals(it.path()) && it.table() == null)
                 .findFirst()
                 .<ProblemException>map(it -> {
-                    Ids.find(it.ids().getOrDefault("item", "")).ifPresent(rounds::papersMustBeOpen);
+                    Ids.find(it.ids().getOrDefault("item", "")).ifPresent(rounds::requireDocumentAccess);
                     return PaperChanged.gone(path);
                 })
                 .orElseGet(() -> new NotFound("problem.year-not-found"));

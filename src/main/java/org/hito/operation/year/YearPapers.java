@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.hito.council.item.FrozenPapers;
-import org.hito.council.item.ReadablePapers;
+import org.hito.council.item.FrozenDocuments;
+import org.hito.council.item.FrozenDocumentRenderer;
 import org.hito.platform.Ids;
 import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -18,7 +18,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Stores frozen annual plans and reports. The table rejects any change. */
 @Component
-class YearPapers implements FrozenPapers, ReadablePapers {
+class YearPapers implements FrozenDocuments, FrozenDocumentRenderer {
 
     private static final Rows<YearPaper> ROW = Rows.of(YearPaper.class);
 
@@ -80,10 +80,10 @@ class YearPapers implements FrozenPapers, ReadablePapers {
     }
 
     @Override
-    public Optional<Readable> read(String path) {
+    public Optional<RenderedDocument> read(String path) {
         return text(path).map(text -> {
             YearView year = json.readValue(text, YearView.class);
-            return new Readable(year.goal(), "operation/content :: content", year, List.of());
+            return new RenderedDocument(year.goal(), "operation/content :: content", year, List.of());
         });
     }
 

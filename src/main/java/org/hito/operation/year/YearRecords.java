@@ -25,7 +25,7 @@ import org.hito.audit.record.SearchScope;
 import org.hito.audit.record.Searchable;
 import org.hito.audit.record.Summary;
 import org.hito.audit.record.AuditedRows;
-import org.hito.council.item.ReaderScope;
+import org.hito.council.item.ItemVisibilitySql;
 import org.hito.platform.Ids;
 import org.springframework.stereotype.Component;
 
@@ -143,7 +143,7 @@ public class YearRecords implements RecordDeclaration {
     private static String seesYear(SearchScope scope, String initiative) {
         return "%s AND (%s OR NOT %s)"
                 .formatted(
-                        scope.sees(initiative), scope.worksIn(initiative), ReaderScope.recusedFromLatest(initiative));
+                        scope.sees(initiative), scope.worksIn(initiative), ItemVisibilitySql.recusedFromLatest(initiative));
     }
 
     private static List<Link> links(HistoryEntry entry) {

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
-import org.hito.council.item.ComposedLines;
-import org.hito.council.item.ComposedTitles;
+import org.hito.council.item.MessageLineTemplates;
+import org.hito.council.item.TitleTemplates;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
@@ -15,7 +15,7 @@ import org.springframework.stereotype.Component;
  * language.
  */
 @Component
-class YearText implements ComposedTitles {
+class YearText implements TitleTemplates {
 
     private static final int ACTIONS = 8;
 
@@ -31,7 +31,7 @@ class YearText implements ComposedTitles {
 
     @Override
     public List<String> lines(Locale language) {
-        return ComposedLines.of(
+        return MessageLineTemplates.of(
                 messages,
                 language,
                 "operation.item.goal",

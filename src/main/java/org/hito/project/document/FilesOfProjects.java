@@ -75,6 +75,6 @@ class FilesOfProjects implements ReadGrant {
                 .stream()
                 .filter(it -> content.names(it, document.id()))
                 .map(ProjectSheet::item)
-                .anyMatch(item -> item == null || rounds.papersOpen(item));
+                .anyMatch(item -> item == null || rounds.mayReadDocuments(item));
     }
 }

@@ -87,16 +87,16 @@ public class GateFindings {
         for (Adviser adviser : heard.advisers()) {
             String name =
                     people.find(adviser.person()).map(PersonView::displayName).orElse("");
-            Adviser.Given given = adviser.given();
+            Adviser.Answer answer = adviser.given();
             lines.add("• "
-                    + (given == null
+                    + (answer == null
                             ? words.text("project.findings.silent", name, adviser.institution())
                             : words.text(
                                     "project.findings.opinion",
                                     name,
                                     adviser.institution(),
-                                    words.text("Opinion." + given.opinion()),
-                                    given.grounds())));
+                                    words.text("Opinion." + answer.opinion()),
+                                    answer.grounds())));
         }
         return lines;
     }

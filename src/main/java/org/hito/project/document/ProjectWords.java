@@ -3,7 +3,7 @@ package org.hito.project.document;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import org.hito.council.item.ComposedLines;
+import org.hito.council.item.MessageLineTemplates;
 import org.hito.project.assessment.Assessment;
 import org.hito.project.assessment.GateDecision;
 import org.hito.project.assessment.ScopeFlag;
@@ -65,6 +65,6 @@ public class ProjectWords {
     }
 
     List<String> lines(Locale language, String... keys) {
-        return ComposedLines.of(messages, language, keys);
+        return MessageLineTemplates.of(messages, language, keys);
     }
 }

@@ -1,13 +1,13 @@
 package org.hito.project.document;
 
 import java.util.Optional;
-import org.hito.council.item.ReadablePapers;
+import org.hito.council.item.FrozenDocumentRenderer;
 import org.hito.project.register.ProjectSheets;
 import org.springframework.stereotype.Component;
 
 /** Provides a submitted project sheet in readable form, as its page shows it. */
 @Component
-class ReadableSheets implements ReadablePapers {
+class ReadableSheets implements FrozenDocumentRenderer {
 
     private final ProjectSheets sheets;
     private final SheetContent content;
@@ -18,10 +18,10 @@ class ReadableSheets implements ReadablePapers {
     }
 
     @Override
-    public Optional<Readable> read(String path) {
+    public Optional<RenderedDocument> read(String path) {
         return sheets.text(path).map(text -> {
             ProjectView project = content.project(text);
-            return new Readable(
+            return new RenderedDocument(
                     project.name(),
                     "project/facts :: facts",
                     project,

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
-import org.hito.council.item.ComposedTitles;
+import org.hito.council.item.TitleTemplates;
 import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.Contributions;
 import org.hito.project.register.BudgetPart;
@@ -20,7 +20,7 @@ import org.springframework.stereotype.Component;
  * submitter's language.
  */
 @Component
-public class SheetText implements ComposedTitles {
+public class SheetText implements TitleTemplates {
 
     private final GateFindings findings;
     private final Contributions contributions;

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.audit.AuditLog;
 import org.hito.council.item.ItemKind;
-import org.hito.council.item.Paper;
+import org.hito.council.item.ItemDocument;
 import org.hito.council.item.Question;
 import org.hito.council.round.OpenItem;
 import org.hito.initiative.Initiative;
@@ -64,7 +64,7 @@ class AskCouncil {
                 submission,
                 text.title(project),
                 text.of(project),
-                List.of(new Paper(text.paper(draft), draft.href(), draft.sha256())),
+                List.of(new ItemDocument(text.paper(draft), draft.href(), draft.sha256())),
                 parties(project),
                 initiative.directing(),
                 null));

@@ -5,7 +5,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.audit.AuditLog;
 import org.hito.council.condition.ConditionLapsed;
-import org.hito.council.condition.LapseMadeGood;
+import org.hito.council.condition.LapseResolved;
 import org.hito.council.round.RoundAdjourned;
 import org.hito.council.round.RoundClosed;
 import org.hito.council.round.RoundResumed;
@@ -109,7 +109,7 @@ class CouncilOnProjects {
     /** A lapsed condition was met late or waived: the money is unfrozen, unless another condition also freezes it. */
     @EventListener
     @Transactional(propagation = Propagation.MANDATORY)
-    public void on(LapseMadeGood event) {
+    public void on(LapseResolved event) {
         sheets.ofItem(event.item()).ifPresent(sheet -> {
             boolean freed = projects.changeWhatever(sheet.project(), project -> {
                 boolean last = project.madeGood(event.condition());

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.audit.AuditLog;
-import org.hito.council.condition.OvertakeConditions;
+import org.hito.council.condition.DropObsoleteConditions;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.Permission;
 import org.hito.project.assessment.Assessment;
@@ -44,7 +44,7 @@ public class DecideGate {
     private final PromisedBaselines results;
     private final GateDecisions decisions;
     private final GateDeciders deciders;
-    private final OvertakeConditions overtakeConditions;
+    private final DropObsoleteConditions dropObsoleteConditions;
     private final Notices notices;
     private final AuditLog auditLog;
     private final Clock clock;
@@ -58,7 +58,7 @@ public class DecideGate {
             PromisedBaselines results,
             GateDecisions decisions,
             GateDeciders deciders,
-            OvertakeConditions overtakeConditions,
+            DropObsoleteConditions dropObsoleteConditions,
             Notices notices,
             AuditLog auditLog,
             Clock clock,
@@ -70,7 +70,7 @@ public class DecideGate {
         this.results = results;
         this.decisions = decisions;
         this.deciders = deciders;
-        this.overtakeConditions = overtakeConditions;
+        this.dropObsoleteConditions = dropObsoleteConditions;
         this.notices = notices;
         this.auditLog = auditLog;
         this.clock = clock;
@@ -92,9 +92,9 @@ public class DecideGate {
         boolean approved = item != null && verdict.outcome() == GateOutcome.GO;
         // Lock the conditions before the project, in the same order as when a deadline or a person settles them.
         if (ends(projects.get(id), verdict.outcome())) {
-            overtakeConditions.allOf(sheets.items(id));
+            dropObsoleteConditions.dropAll(sheets.items(id));
         } else if (approved) {
-            overtakeConditions.lapsedOf(sheets.items(id));
+            dropObsoleteConditions.dropLapsed(sheets.items(id));
         }
         return projects.change(id, project -> {
             Gate gate = project.gate();

@@ -8,7 +8,7 @@ import java.util.UUID;
 import org.hito.council.advisory.AdviceQuestion;
 import org.hito.council.advisory.AskAdvisers;
 import org.hito.council.body.Bodies;
-import org.hito.council.item.Paper;
+import org.hito.council.item.ItemDocument;
 import org.hito.initiative.Initiative;
 import org.hito.platform.WorkingDays;
 import org.hito.project.document.SheetContent;
@@ -65,7 +65,7 @@ class HearAdvisers {
                 project.id(),
                 text.title(project),
                 text.of(project),
-                List.of(new Paper(text.paper(draft), draft.href(), draft.sha256())),
+                List.of(new ItemDocument(text.paper(draft), draft.href(), draft.sha256())),
                 days.endOfWorkingDay(bodies.get(body).rule().workingDaysOpen(), now)));
         request.ifPresent(it -> sheets.freeze(draft.asked(body, null, it, now)));
         return request;

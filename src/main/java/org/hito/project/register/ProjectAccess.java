@@ -10,7 +10,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.audit.record.SearchScope;
-import org.hito.council.item.ReaderScope;
+import org.hito.council.item.ItemVisibilitySql;
 import org.hito.council.round.RoundAccess;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
@@ -165,7 +165,7 @@ public class ProjectAccess {
                 SELECT 1 FROM project_sheet b JOIN council_item_view i ON i.id = b.item
                 WHERE b.project = p.id AND b.body = ANY (:bodies) AND %s))) AND %s)
             """
-                    .formatted(Team.TODAY, ReaderScope.RECUSED, Exclusion.listed("p.initiative"));
+                    .formatted(Team.TODAY, ItemVisibilitySql.RECUSED, Exclusion.listed("p.initiative"));
 
     StatementSpec bind(StatementSpec statement) {
         PersonView person = people.current();
@@ -207,7 +207,7 @@ public class ProjectAccess {
         if (shown.isEmpty()) {
             throw new NotFound("problem.project-not-found");
         }
-        shown.stream().map(ProjectSheet::item).filter(Objects::nonNull).forEach(rounds::papersMustBeOpen);
+        shown.stream().map(ProjectSheet::item).filter(Objects::nonNull).forEach(rounds::requireDocumentAccess);
     }
 
     private boolean inGroup(Project project) {

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.hito.council.item.FrozenPapers;
+import org.hito.council.item.FrozenDocuments;
 import org.hito.document.DocumentView;
 import org.hito.document.FrozenFiles;
 import org.hito.platform.ReadOnce;
@@ -22,7 +22,7 @@ import org.springframework.stereotype.Component;
 
 /** Stores the project sheets submitted to councils and advisers. The table is append-only. */
 @Component
-public class ProjectSheets implements FrozenPapers, FrozenFiles {
+public class ProjectSheets implements FrozenDocuments, FrozenFiles {
 
     private static final Rows<ProjectSheet> ROW = Rows.of(ProjectSheet.class);
 

@@ -9,7 +9,7 @@ import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemKind;
-import org.hito.council.item.Successions;
+import org.hito.council.item.SupersededDecisions;
 import org.hito.council.round.Recallable;
 import org.hito.council.round.RoundClosed;
 import org.hito.council.rule.Outcome;
@@ -29,15 +29,15 @@ class BaselineDecided implements Recallable {
 
     private final BaselineChanges changes;
     private final Indicators indicators;
-    private final Successions successions;
+    private final SupersededDecisions supersededDecisions;
     private final Notices notices;
     private final AuditLog auditLog;
 
     BaselineDecided(
-            BaselineChanges changes, Indicators indicators, Successions successions, Notices notices, AuditLog auditLog) {
+            BaselineChanges changes, Indicators indicators, SupersededDecisions supersededDecisions, Notices notices, AuditLog auditLog) {
         this.changes = changes;
         this.indicators = indicators;
-        this.successions = successions;
+        this.supersededDecisions = supersededDecisions;
         this.notices = notices;
         this.auditLog = auditLog;
     }
@@ -53,7 +53,7 @@ class BaselineDecided implements Recallable {
     /** Finds the proposal of this matter or of one that it supersedes, because the council's latest decision counts. */
     private Optional<BaselineChange> asked(UUID item) {
         return changes.ofItem(item).or(() -> Optional.ofNullable(
-                        successions.of(List.of(item)).earlier().get(item))
+                        supersededDecisions.of(List.of(item)).earlier().get(item))
                 .flatMap(it -> asked(it.item())));
     }
 

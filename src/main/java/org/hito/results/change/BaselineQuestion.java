@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Collectors;
-import org.hito.council.item.ComposedLines;
-import org.hito.council.item.ComposedTitles;
+import org.hito.council.item.MessageLineTemplates;
+import org.hito.council.item.TitleTemplates;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.Question;
 import org.hito.initiative.Initiative;
@@ -22,7 +22,7 @@ import org.springframework.stereotype.Component;
 
 /** Composes the question that the council reads before it votes on a baseline change. */
 @Component
-class BaselineQuestion implements ComposedTitles {
+class BaselineQuestion implements TitleTemplates {
 
     private final Initiatives initiatives;
     private final CurrentActor currentActor;
@@ -56,7 +56,7 @@ class BaselineQuestion implements ComposedTitles {
 
     @Override
     public List<String> lines(Locale language) {
-        return ComposedLines.of(
+        return MessageLineTemplates.of(
                 texts,
                 language,
                 "results.item.now",

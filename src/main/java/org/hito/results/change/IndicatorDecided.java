@@ -7,7 +7,7 @@ import java.util.UUID;
 import org.hito.audit.AuditLog;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemKind;
-import org.hito.council.item.Successions;
+import org.hito.council.item.SupersededDecisions;
 import org.hito.council.round.Recallable;
 import org.hito.council.round.RoundClosed;
 import org.hito.council.rule.Outcome;
@@ -33,7 +33,7 @@ class IndicatorDecided implements Recallable {
     private final IndicatorChanges changes;
     private final Indicators indicators;
     private final RowCorrections register;
-    private final Successions successions;
+    private final SupersededDecisions supersededDecisions;
     private final Notices notices;
     private final CurrentActor actor;
     private final AuditLog auditLog;
@@ -43,7 +43,7 @@ class IndicatorDecided implements Recallable {
             IndicatorChanges changes,
             Indicators indicators,
             RowCorrections indicatorCorrectionRegister,
-            Successions successions,
+            SupersededDecisions supersededDecisions,
             Notices notices,
             CurrentActor actor,
             AuditLog auditLog,
@@ -51,7 +51,7 @@ class IndicatorDecided implements Recallable {
         this.changes = changes;
         this.indicators = indicators;
         this.register = indicatorCorrectionRegister;
-        this.successions = successions;
+        this.supersededDecisions = supersededDecisions;
         this.notices = notices;
         this.actor = actor;
         this.auditLog = auditLog;
@@ -70,7 +70,7 @@ class IndicatorDecided implements Recallable {
 
     /** A reopened decision has a new item, which supersedes the one with the request. */
     private UUID original(UUID item) {
-        Successions.Link earlier = successions.of(List.of(item)).earlier().get(item);
+        SupersededDecisions.Link earlier = supersededDecisions.of(List.of(item)).earlier().get(item);
         return earlier == null ? item : original(earlier.item());
     }
 

@@ -6,8 +6,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
-import org.hito.council.item.ComposedLines;
-import org.hito.council.item.ComposedTitles;
+import org.hito.council.item.MessageLineTemplates;
+import org.hito.council.item.TitleTemplates;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.Question;
 import org.hito.initiative.Initiatives;
@@ -21,7 +21,7 @@ import org.springframework.stereotype.Component;
 
 /** Composes the question that the council reads before it votes on correcting or annulling an indicator. */
 @Component
-class IndicatorQuestion implements ComposedTitles {
+class IndicatorQuestion implements TitleTemplates {
 
     private final Initiatives initiatives;
     private final Measurements measurements;
@@ -56,7 +56,7 @@ class IndicatorQuestion implements ComposedTitles {
 
     @Override
     public List<String> lines(Locale language) {
-        return ComposedLines.of(
+        return MessageLineTemplates.of(
                 texts,
                 language,
                 "results.item.measurements",

@@ -12,7 +12,7 @@ import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.text.PDFTextStripper;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemKind;
-import org.hito.council.minutes.Paper;
+import org.hito.council.minutes.MinutesPdfText;
 import org.hito.council.round.CouncilScene;
 import org.hito.council.round.RoundList;
 import org.hito.council.session.AgendaPoint;
@@ -113,7 +113,7 @@ class PackContentTest {
                 List<Printed> printed = new ArrayList<>();
                 for (PdfPart part : chapters.print(session, point, files)) {
                     try (PDDocument document = PackFiles.open(part.file())) {
-                        printed.add(new Printed(part.pages(), Paper.flat(new PDFTextStripper().getText(document))));
+                        printed.add(new Printed(part.pages(), MinutesPdfText.flat(new PDFTextStripper().getText(document))));
                     }
                 }
                 return printed;

@@ -7,7 +7,7 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.UUID;
-import org.hito.council.item.Successions;
+import org.hito.council.item.SupersededDecisions;
 import org.hito.council.round.CouncilScene;
 import org.hito.council.round.CouncilScene.Before;
 import org.hito.council.rule.CouncilRule;
@@ -50,7 +50,7 @@ class RuleVersionTest {
     CouncilCommands councils;
 
     @Autowired
-    Successions successions;
+    SupersededDecisions supersededDecisions;
 
     @Autowired
     org.hito.initiative.Initiatives initiatives;
@@ -148,7 +148,7 @@ class RuleVersionTest {
         UUID again = scene.as(council.chair(), () -> councils.reopen(first, "Cambió el costo"));
         assertThat(scene.last(again).open()).isTrue();
         assertThat(scene.last(item).end().outcome()).isEqualTo(Outcome.APPROVED);
-        Successions.Links links = successions.of(List.of(item, again));
+        SupersededDecisions.Links links = supersededDecisions.of(List.of(item, again));
         assertThat(links.later().get(item).item()).isEqualTo(again);
         assertThat(links.earlier().get(again).round()).isEqualTo(first);
         assertThatThrownBy(() -> scene.run(council.chair(), () -> councils.reopen(first, "Otra vez")))

@@ -143,9 +143,9 @@ class SubstituteTest {
                 .isInstanceOf(NotAllowed.class);
         assertThatThrownBy(() -> scene.run(ofChair, () -> councils.close(round, null)))
                 .isInstanceOf(NotAllowed.class);
-        scene.run(ofMember, () -> access.papersMustBeOpen(council.item()));
+        scene.run(ofMember, () -> access.requireDocumentAccess(council.item()));
         scene.run(council.members().get(1), () -> councils.recuse(round, "Mi empresa se beneficia"));
-        assertThatThrownBy(() -> scene.run(ofMember, () -> access.papersMustBeOpen(council.item())))
+        assertThatThrownBy(() -> scene.run(ofMember, () -> access.requireDocumentAccess(council.item())))
                 .isInstanceOf(NotAllowed.class);
         assertThatThrownBy(() -> scene.run(ofMember, () -> castBallot.execute(round, said(Vote.APPROVE))))
                 .isInstanceOf(NotAllowed.class);
@@ -233,7 +233,7 @@ class SubstituteTest {
                 .isInstanceOf(BadInput.class);
         UUID own = scene.person("z", null);
         scene.run(council.members().get(1), () -> councils.giveSubstitute(seat, own, SINCE, null));
-        assertThat(bodies.seats(council.body()).get(1).standsIn(own)).isTrue();
+        assertThat(bodies.seats(council.body()).get(1).hasSubstitute(own)).isTrue();
         for (UUID other : List.of(council.chair(), council.director(), auditor)) {
             assertThatThrownBy(() ->
                             scene.run(other, () -> councils.giveSubstitute(seat, scene.person("y", null), SINCE, null)))

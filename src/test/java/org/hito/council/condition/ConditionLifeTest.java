@@ -103,7 +103,7 @@ class ConditionLifeTest {
     @Test
     void its_owner_shows_how_it_was_met_and_another_person_verifies_it() {
         Before council = approved();
-        FollowedCondition set = only(council);
+        TrackedCondition set = only(council);
         assertThat(set.status()).isEqualTo(ConditionStatus.OPEN);
         assertThat(set.owner()).isEqualTo(council.director());
         assertThat(set.due()).isEqualTo(DUE);
@@ -120,7 +120,7 @@ class ConditionLifeTest {
         meet(council);
         verify(council, "MET", null);
 
-        FollowedCondition met = only(council);
+        TrackedCondition met = only(council);
         assertThat(met.status()).isEqualTo(ConditionStatus.MET);
         assertThat(met.settled().by()).isEqualTo(council.chair());
         assertThat(running(met)).isZero();
@@ -148,7 +148,7 @@ class ConditionLifeTest {
     @Test
     void time_reminds_the_owner_and_then_lets_it_lapse() {
         Before council = approved();
-        FollowedCondition set = only(council);
+        TrackedCondition set = only(council);
         assertThat(timer(set, "BoundaryEvent_DueDatePassed")).isEqualTo(Instant.parse("2031-05-02T05:00:00Z"));
         assertThat(timer(set, "BoundaryEvent_DueDateNear")).isEqualTo(Instant.parse("2031-04-24T05:00:00Z"));
 
@@ -343,7 +343,7 @@ class ConditionLifeTest {
     @Test
     void is_reminded_of_again_after_its_date_is_extended() {
         Before council = approved();
-        FollowedCondition set = only(council);
+        TrackedCondition set = only(council);
         clock.moveTo(Instant.parse("2031-04-24T05:00:01Z"));
         fire(set, "BoundaryEvent_DueDateNear");
 
@@ -364,7 +364,7 @@ class ConditionLifeTest {
     @Test
     void rests_on_hold_gets_its_time_back_and_goes_with_its_initiative() {
         Before council = approved();
-        FollowedCondition set = only(council);
+        TrackedCondition set = only(council);
 
         scene.tell(new InitiativeHeld(council.initiative()));
         assertThat(timer(set, "BoundaryEvent_DueDatePassed")
@@ -394,7 +394,7 @@ class ConditionLifeTest {
         return council;
     }
 
-    private FollowedCondition only(Before council) {
+    private TrackedCondition only(Before council) {
         return scene.as(council.chair(), () -> conditions
                 .page(new ConditionList.Filter(council.initiative(), null, false), null, 10)
                 .items()
@@ -422,13 +422,13 @@ class ConditionLifeTest {
         scene.run(council.chair(), () -> complete.execute(task, data));
     }
 
-    private long running(FollowedCondition condition) {
+    private long running(TrackedCondition condition) {
         return runtime.createProcessInstanceQuery()
                 .processInstanceBusinessKey(condition.id().toString())
                 .count();
     }
 
-    private String job(FollowedCondition condition, String element) {
+    private String job(TrackedCondition condition, String element) {
         String instance = runtime.createProcessInstanceQuery()
                 .processInstanceBusinessKey(condition.id().toString())
                 .singleResult()
@@ -445,7 +445,7 @@ class ConditionLifeTest {
                 .getId();
     }
 
-    private Instant timer(FollowedCondition condition, String element) {
+    private Instant timer(TrackedCondition condition, String element) {
         return management
                 .createJobQuery()
                 .jobId(job(condition, element))
@@ -454,7 +454,7 @@ class ConditionLifeTest {
                 .toInstant();
     }
 
-    private void fire(FollowedCondition condition, String element) {
+    private void fire(TrackedCondition condition, String element) {
         management.executeJob(job(condition, element));
     }
 

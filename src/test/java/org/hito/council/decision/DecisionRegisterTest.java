@@ -50,10 +50,10 @@ class DecisionRegisterTest {
     DecisionRegister register;
 
     @Autowired
-    MemberRecords records;
+    VotingRecordQuery records;
 
     @Autowired
-    DueReviews reviews;
+    DecisionReviewReminders reviews;
 
     @Autowired
     Notices notices;
@@ -200,12 +200,12 @@ class DecisionRegisterTest {
         LocalDate day = today().plusDays(30);
         review(200, council.chair(), decision, day.toString(), "Al mes de operar");
         clock.advance(Duration.ofDays(29));
-        reviews.tell();
+        reviews.sendReminders();
         assertThat(told(council.chair(), decision)).isEmpty();
 
         clock.advance(Duration.ofDays(1));
-        reviews.tell();
-        reviews.tell();
+        reviews.sendReminders();
+        reviews.sendReminders();
         for (UUID reader : List.of(council.chair(), council.director())) {
             assertThat(told(reader, decision)).singleElement().matches(it -> it.contains("Al mes de operar"));
         }
@@ -213,10 +213,10 @@ class DecisionRegisterTest {
         assertThat(scene.trail(council)).containsSubsequence("council.review-planned", "council.review-due");
 
         review(200, council.chair(), decision, day.plusDays(5).toString(), "Una semana más");
-        reviews.tell();
+        reviews.sendReminders();
         assertThat(told(council.chair(), decision)).hasSize(1);
         clock.advance(Duration.ofDays(5));
-        reviews.tell();
+        reviews.sendReminders();
         assertThat(told(council.chair(), decision)).hasSize(2);
     }
 
@@ -230,7 +230,7 @@ class DecisionRegisterTest {
         for (UUID reader : List.of(council.chair(), council.director())) {
             assertThat(told(reader, decision)).singleElement().matches(it -> it.contains("Hoy vence el convenio"));
         }
-        reviews.tell();
+        reviews.sendReminders();
         assertThat(told(council.director(), decision)).hasSize(1);
         review(200, council.chair(), decision, today().plusDays(1).toString(), "Mañana mejor");
         assertThat(told(council.director(), decision))
@@ -247,7 +247,7 @@ class DecisionRegisterTest {
         scene.run(council.chair(), () -> scene.cast(scene.last(again).id(), Vote.APPROVE));
 
         clock.advance(Duration.ofDays(1));
-        reviews.tell();
+        reviews.sendReminders();
 
         assertThat(told(council.chair(), decision)).isEmpty();
     }
@@ -366,9 +366,9 @@ class DecisionRegisterTest {
         scene.vote(council, 2, Vote.RETURN);
         scene.run(council.chair(), () -> councils.close(scene.last(council).id(), "Es urgente"));
 
-        List<MemberRecord> read = scene.as(council.chair(), () -> records.of(council.body()));
+        List<VotingRecord> read = scene.as(council.chair(), () -> records.of(council.body()));
 
-        assertThat(read).extracting(MemberRecord::person).containsExactlyElementsOf(members);
+        assertThat(read).extracting(VotingRecord::person).containsExactlyElementsOf(members);
         assertThat(read).isNotEmpty().allSatisfy(it -> {
             assertThat(it.called()).isEqualTo(2);
             assertThat(it.cast() + it.represented() + it.recused() + it.missed())

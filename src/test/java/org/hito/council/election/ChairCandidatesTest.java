@@ -124,7 +124,7 @@ class ChairCandidatesTest {
         allChoose(1);
         replace(1);
 
-        assertThat(bodies.chairsToCome(council.body())).isEmpty();
+        assertThat(bodies.chairsElect(council.body())).isEmpty();
         assertThat(chairNextMonth()).isEqualTo(council.chair());
     }
 

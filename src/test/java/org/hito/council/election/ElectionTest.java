@@ -106,7 +106,7 @@ class ElectionTest {
         clock.advance(Duration.ofDays(61));
         assertThat(bodies.chairedBy(council.chair())).isEmpty();
         assertThat(bodies.chairedBy(elected)).containsExactly(council.body());
-        assertThat(client.trailOf(council.body()))
+        assertThat(client.auditLogOf(council.body()))
                 .contains("council.choice-cast", "council.choice-by-hand", "council.chair-elected");
     }
 

@@ -30,7 +30,7 @@ import org.hito.council.round.CouncilScene;
 import org.hito.council.round.CouncilScene.Before;
 import org.hito.council.round.RollSeat;
 import org.hito.council.round.Round;
-import org.hito.council.round.RoundStandings;
+import org.hito.council.round.RoundContextLoader;
 import org.hito.council.rule.Rules;
 import org.hito.council.rule.Vote;
 import org.hito.council.session.AttendanceMode;
@@ -38,7 +38,7 @@ import org.hito.council.session.CloseSession;
 import org.hito.council.session.ConveneSession;
 import org.hito.council.session.CountPoint;
 import org.hito.council.session.OpenPoint;
-import org.hito.council.session.SentWords;
+import org.hito.council.session.SessionTextRequest;
 import org.hito.council.session.SessionClient;
 import org.hito.council.session.SessionMode;
 import org.hito.council.session.TakeAttendance;
@@ -82,7 +82,7 @@ class RandomCouncilHistoriesIT {
     TakeAttendance attendance;
 
     @Autowired
-    RoundStandings standings;
+    RoundContextLoader standings;
 
     @Autowired
     MinutesList minutesList;
@@ -185,7 +185,7 @@ class RandomCouncilHistoriesIT {
         attend(IntStream.range(0, SEATS));
         changeSomething();
         Target point = Target.of(session).with("number", 1);
-        scene.run(secretary, () -> commands.run(OpenPoint.class, point, SentWords.NONE));
+        scene.run(secretary, () -> commands.run(OpenPoint.class, point, SessionTextRequest.NONE));
         model.openVote();
         takeBallots(12);
         while (model.chair() == null) {
@@ -196,7 +196,7 @@ class RandomCouncilHistoriesIT {
         if (round().open()) {
             scene.run(presided, () -> commands.run(CountPoint.class, point));
         }
-        scene.run(secretary, () -> commands.run(CloseSession.class, Target.of(session), SentWords.NONE));
+        scene.run(secretary, () -> commands.run(CloseSession.class, Target.of(session), SessionTextRequest.NONE));
         openSession = null;
         changeSomething();
 

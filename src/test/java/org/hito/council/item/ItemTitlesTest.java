@@ -38,28 +38,28 @@ class ItemTitlesTest {
 
     @Test
     void aTitleOfAnEarlierReleaseIsShownAndFoundInTodaysWording() {
-        ItemTitles reworded = new ItemTitles(List.of(new ComposedTitles() {
+        ItemTitles reworded = new ItemTitles(List.of(new TitleTemplates() {
             @Override
-            public List<String> beginnings(Locale language) {
+            public List<String> prefixes(Locale language) {
                 return List.of("Hito 2: ");
             }
 
             @Override
-            public List<String> earlierBeginnings(Locale language) {
+            public List<String> earlierPrefixes(Locale language) {
                 return List.of("M2: ");
             }
         }));
 
         assertThat(reworded.say("M2: Café", SPANISH)).isEqualTo("Hito 2: Café");
-        assertThat(reworded.keptFor("hito", SPANISH)).containsExactly("Hito 2", "M2");
+        assertThat(reworded.storedVariants("hito", SPANISH)).containsExactly("Hito 2", "M2");
     }
 
     @Test
     void aWordLeadsToWhatTheRecordHasInAnotherLanguage() {
-        assertThat(titles.keptFor("mobilised", Locale.ENGLISH))
+        assertThat(titles.storedVariants("mobilised", Locale.ENGLISH))
                 .containsExactly("M1, actores movilizados", "M1, actors mobilised");
-        assertThat(titles.keptFor("proyecto", SPANISH)).containsExactly("G2, proyecto", "G2, project");
-        assertThat(titles.keptFor("mobilised", SPANISH)).isEmpty();
+        assertThat(titles.storedVariants("proyecto", SPANISH)).containsExactly("G2, proyecto", "G2, project");
+        assertThat(titles.storedVariants("mobilised", SPANISH)).isEmpty();
     }
 
     @Test
@@ -71,14 +71,14 @@ class ItemTitlesTest {
 
     @Test
     void namesOfPapersKeepTheirNumbersInTheOrderOfTheOtherLanguage() {
-        ItemTitles papers = new ItemTitles(List.of(new ComposedTitles() {
+        ItemTitles papers = new ItemTitles(List.of(new TitleTemplates() {
             @Override
-            public List<String> beginnings(Locale language) {
+            public List<String> prefixes(Locale language) {
                 return List.of();
             }
 
             @Override
-            public List<String> frames(Locale language) {
+            public List<String> nameTemplates(Locale language) {
                 return language.equals(SPANISH)
                         ? List.of("Ficha {1} del proyecto {0}", "Plan del año {0}")
                         : List.of("Project {0}, sheet {1}", "Plan of the year {0}");
@@ -99,15 +99,15 @@ class ItemTitlesTest {
         messages.addMessage("risks", Locale.ENGLISH, "{0,choice,1#There is one risk|1<There are {0} risks}.");
         messages.addMessage("done.earlier", SPANISH, "Hechas: {0} de {1}.");
         messages.addMessage("done.earlier", Locale.ENGLISH, "Done: {0} of {1}.");
-        ItemTitles texts = new ItemTitles(List.of(new ComposedTitles() {
+        ItemTitles texts = new ItemTitles(List.of(new TitleTemplates() {
             @Override
-            public List<String> beginnings(Locale language) {
+            public List<String> prefixes(Locale language) {
                 return List.of();
             }
 
             @Override
             public List<String> lines(Locale language) {
-                return ComposedLines.of(messages, language, "done", "risks");
+                return MessageLineTemplates.of(messages, language, "done", "risks");
             }
         }));
         LocaleContextHolder.setLocale(Locale.ENGLISH);
@@ -119,7 +119,7 @@ class ItemTitlesTest {
                 .isEqualTo("Done: 3 of 4.");
     }
 
-    private static ComposedTitles beginnings(List<String> spanish, List<String> english) {
+    private static TitleTemplates beginnings(List<String> spanish, List<String> english) {
         return language -> language.equals(SPANISH) ? spanish : english;
     }
 }

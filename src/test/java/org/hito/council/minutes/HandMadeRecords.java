@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import org.hito.council.session.Session;
-import org.hito.council.session.SessionRecords;
+import org.hito.council.session.SessionReader;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.test.context.TestComponent;
 import org.springframework.context.annotation.Primary;
@@ -15,12 +15,12 @@ import org.springframework.context.annotation.Primary;
  */
 @TestComponent
 @Primary
-public class HandMadeRecords implements SessionRecords {
+public class HandMadeRecords implements SessionReader {
 
     private final Map<UUID, Session> made = new ConcurrentHashMap<>();
-    private final SessionRecords held;
+    private final SessionReader held;
 
-    HandMadeRecords(@Qualifier("recordOfSession") SessionRecords held) {
+    HandMadeRecords(@Qualifier("recordOfSession") SessionReader held) {
         this.held = held;
     }
 

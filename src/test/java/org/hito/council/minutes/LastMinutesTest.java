@@ -85,7 +85,7 @@ class LastMinutesTest {
         assertThat(this.<String>read("$.digest")).isEqualTo(digest);
         assertThat("/api/rounds/" + read("$.approval.round")).isEqualTo(round);
         assertThat(this.<List<String>>read("$.may")).contains("sign");
-        assertThat(client.trailOf(council.body())).contains("council.minutes-carried");
+        assertThat(client.auditLogOf(council.body())).contains("council.minutes-carried");
     }
 
     @Test

@@ -79,7 +79,7 @@ class MinutesMayTest {
                     () -> runner.run(
                             SignMinutes.class,
                             Target.of(id),
-                            new SentSignature(MinutesScene.PASSWORD, "Firmo.", null)));
+                            new MinutesSignatureRequest(MinutesScene.PASSWORD, "Firmo.", null)));
         }
         if (state == State.SIGNED) {
             community.run(
@@ -87,7 +87,7 @@ class MinutesMayTest {
                     () -> runner.run(
                             SignMinutes.class,
                             Target.of(id),
-                            new SentSignature(MinutesScene.PASSWORD, "Firmo.", null)));
+                            new MinutesSignatureRequest(MinutesScene.PASSWORD, "Firmo.", null)));
         }
         Map.of(
                         "chair", council.chair(),

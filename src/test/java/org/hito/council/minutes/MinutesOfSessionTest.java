@@ -14,7 +14,7 @@ import org.hito.command.Commands;
 import org.hito.command.Target;
 import org.hito.council.minutes.MinutesScene.Council;
 import org.hito.council.round.CastBallot;
-import org.hito.council.round.CastBallot.Said;
+import org.hito.council.round.CastBallot.BallotContent;
 import org.hito.council.round.Condition;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
@@ -26,7 +26,7 @@ import org.hito.council.session.CloseSession;
 import org.hito.council.session.ConveneSession;
 import org.hito.council.session.CountPoint;
 import org.hito.council.session.OpenPoint;
-import org.hito.council.session.SentWords;
+import org.hito.council.session.SessionTextRequest;
 import org.hito.council.session.SessionMode;
 import org.hito.council.session.TakeAttendance;
 import org.hito.platform.MovableClock;
@@ -77,7 +77,7 @@ class MinutesOfSessionTest {
     MinutesList list;
 
     @Autowired
-    MinutesPaper paper;
+    MinutesPdf paper;
 
     Council council;
     UUID session;
@@ -119,7 +119,7 @@ class MinutesOfSessionTest {
         point(1);
         community.run(
                 council.members().get(2), () -> councils.recuse(voted(first).id(), "Somos proveedores"));
-        vote(first, council.chair(), new Said(Vote.APPROVE, null, List.of()));
+        vote(first, council.chair(), new BallotContent(Vote.APPROVE, null, List.of()));
         vote(first, council.members().get(1), conditions("Firmar el convenio", LocalDate.of(2027, 5, 3)));
         clock.advance(Duration.ofMinutes(38));
         there(Map.of(4, AttendanceMode.IN_PERSON));
@@ -131,17 +131,17 @@ class MinutesOfSessionTest {
                 () -> runner.run(
                         AddRemark.class,
                         Target.of(session),
-                        new SentWords(null, null, "Pido que conste mi apoyo.", null, null, null, null)));
+                        new SessionTextRequest(null, null, "Pido que conste mi apoyo.", null, null, null, null)));
         point(2);
         for (int member : List.of(0, 1, 2, 4)) {
-            vote(second, council.members().get(member), new Said(Vote.RETURN, "Falta el mapa", List.of()));
+            vote(second, council.members().get(member), new BallotContent(Vote.RETURN, "Falta el mapa", List.of()));
         }
         counted(second, 2);
         clock.advance(Duration.ofMinutes(20));
         there(Map.of(1, AttendanceMode.ABSENT, 3, AttendanceMode.ABSENT, 5, AttendanceMode.ABSENT));
         point(3);
         clock.advance(Duration.ofMinutes(5));
-        community.run(council.secretary(), () -> runner.run(CloseSession.class, Target.of(session), SentWords.NONE));
+        community.run(council.secretary(), () -> runner.run(CloseSession.class, Target.of(session), SessionTextRequest.NONE));
 
         UUID id = scene.ofSession(session);
         byte[] draft = paper.of(as(council.chair(), id), "es");
@@ -150,17 +150,17 @@ class MinutesOfSessionTest {
         community.run(
                 council.chair(),
                 () -> runner.run(
-                        SignMinutes.class, Target.of(id), new SentSignature(MinutesScene.PASSWORD, "Así fue.", null)));
+                        SignMinutes.class, Target.of(id), new MinutesSignatureRequest(MinutesScene.PASSWORD, "Así fue.", null)));
         community.run(
                 council.secretary(),
                 () -> runner.run(
-                        SignMinutes.class, Target.of(id), new SentSignature(MinutesScene.PASSWORD, "Doy fe.", null)));
+                        SignMinutes.class, Target.of(id), new MinutesSignatureRequest(MinutesScene.PASSWORD, "Doy fe.", null)));
 
         Minutes minutes = as(council.chair(), id);
         byte[] pdf = paper.of(minutes, "es");
-        String read = Paper.text(pdf) + Paper.text(paper.annex(minutes, "es").content());
-        assertThat(minutes.spanish().words()).isNotEmpty().allSatisfy(word -> assertThat(Paper.tight(read))
-                .contains(Paper.tight(word)));
+        String read = MinutesPdfText.text(pdf) + MinutesPdfText.text(paper.annex(minutes, "es").content());
+        assertThat(minutes.spanish().words()).isNotEmpty().allSatisfy(word -> assertThat(MinutesPdfText.tight(read))
+                .contains(MinutesPdfText.tight(word)));
         assertThat(minutes.status()).isEqualTo(MinutesStatus.SIGNED);
         assertThat(read)
                 .contains("Fecha y hora 12 de marzo de 2027, de 15:04 a 16:07")
@@ -204,7 +204,7 @@ class MinutesOfSessionTest {
     private void point(int number) {
         community.run(
                 council.secretary(),
-                () -> runner.run(OpenPoint.class, Target.of(session).with("number", number), SentWords.NONE));
+                () -> runner.run(OpenPoint.class, Target.of(session).with("number", number), SessionTextRequest.NONE));
     }
 
     private void counted(Round of, int number) {
@@ -219,12 +219,12 @@ class MinutesOfSessionTest {
         return rounds.last(of.item().id()).orElseThrow();
     }
 
-    private void vote(Round of, UUID person, Said said) {
-        community.run(person, () -> cast.execute(voted(of).id(), said));
+    private void vote(Round of, UUID person, BallotContent ballotContent) {
+        community.run(person, () -> cast.execute(voted(of).id(), ballotContent));
     }
 
-    private static Said conditions(String text, LocalDate due) {
-        return new Said(Vote.APPROVE_WITH_CONDITIONS, "Con esto", List.of(new Condition(text, due)));
+    private static BallotContent conditions(String text, LocalDate due) {
+        return new BallotContent(Vote.APPROVE_WITH_CONDITIONS, "Con esto", List.of(new Condition(text, due)));
     }
 
     private Minutes as(UUID person, UUID id) {

@@ -52,7 +52,7 @@ class MinutesTest {
     MinutesList list;
 
     @Autowired
-    MinutesPaper paper;
+    MinutesPdf paper;
 
     @Autowired
     Commands runner;
@@ -72,10 +72,10 @@ class MinutesTest {
         Minutes minutes = told(council);
 
         byte[] pdf = paper.of(minutes, "es");
-        String read = Paper.text(pdf) + Paper.text(paper.annex(minutes, "es").content());
+        String read = MinutesPdfText.text(pdf) + MinutesPdfText.text(paper.annex(minutes, "es").content());
 
-        assertThat(minutes.spanish().words()).isNotEmpty().allSatisfy(word -> assertThat(Paper.tight(read))
-                .contains(Paper.tight(word)));
+        assertThat(minutes.spanish().words()).isNotEmpty().allSatisfy(word -> assertThat(MinutesPdfText.tight(read))
+                .contains(MinutesPdfText.tight(word)));
         assertThat(read)
                 .contains("Acta núm. 1")
                 .contains("12 de marzo de 2027")
@@ -122,7 +122,7 @@ class MinutesTest {
     void an_ordinary_session_takes_two_or_three_archival_pages() throws IOException {
         byte[] pdf = paper.of(told(scene.council()), "es");
 
-        assertThat(Paper.pages(pdf)).isBetween(2, 3);
+        assertThat(MinutesPdfText.pages(pdf)).isBetween(2, 3);
         PdfUa.mustBeArchival(pdf);
     }
 
@@ -138,11 +138,11 @@ class MinutesTest {
     void the_english_copy_has_the_parts_of_the_record() throws IOException {
         Minutes minutes = told(scene.council());
 
-        String read = Paper.text(paper.of(minutes, "en"))
-                + Paper.text(paper.annex(minutes, "en").content());
+        String read = MinutesPdfText.text(paper.of(minutes, "en"))
+                + MinutesPdfText.text(paper.annex(minutes, "en").content());
 
-        assertThat(minutes.english().words()).isNotEmpty().allSatisfy(word -> assertThat(Paper.tight(read))
-                .contains(Paper.tight(word)));
+        assertThat(minutes.english().words()).isNotEmpty().allSatisfy(word -> assertThat(MinutesPdfText.tight(read))
+                .contains(MinutesPdfText.tight(word)));
         assertThat(read).contains("Minutes no. 1").contains("this is their English copy");
         assertThat(minutes.english().parts()).hasSameSizeAs(minutes.spanish().parts());
     }
@@ -155,27 +155,27 @@ class MinutesTest {
         community.run(
                 council.secretary(),
                 () -> runner.run(
-                        SignMinutes.class, Target.of(id), new SentSignature(MinutesScene.PASSWORD, STATEMENT, null)));
+                        SignMinutes.class, Target.of(id), new MinutesSignatureRequest(MinutesScene.PASSWORD, STATEMENT, null)));
         assertThat(as(council.chair(), id).status()).isEqualTo(MinutesStatus.APPROVED);
         community.run(
                 council.chair(),
                 () -> runner.run(
-                        SignMinutes.class, Target.of(id), new SentSignature(MinutesScene.PASSWORD, STATEMENT, null)));
+                        SignMinutes.class, Target.of(id), new MinutesSignatureRequest(MinutesScene.PASSWORD, STATEMENT, null)));
 
         Minutes signed = as(council.chair(), id);
         assertThat(signed.status()).isEqualTo(MinutesStatus.SIGNED);
         assertThat(signed.signatures())
                 .extracting(Minutes.Signature::as)
                 .containsExactly(SignsAs.SECRETARY, SignsAs.CHAIR);
-        String read = Paper.text(paper.of(signed, "es"));
+        String read = MinutesPdfText.text(paper.of(signed, "es"));
         assertThat(read)
                 .contains("El acta está firmada y no admite cambios.")
                 .contains("«" + STATEMENT + "» Firmó el")
                 .contains("Último punto de control firmado (UTC) " + signed.checkpoint())
-                .contains(entry(council, MinutesTrail.DRAFTED).hash());
+                .contains(entry(council, MinutesAuditWriter.DRAFTED).hash());
         assertThat(events(council))
                 .containsExactly(
-                        MinutesTrail.DRAFTED,
+                        MinutesAuditWriter.DRAFTED,
                         "council.minutes-approved",
                         "council.minutes-signed",
                         "council.minutes-signed",
@@ -205,7 +205,7 @@ class MinutesTest {
                 {"facts":[],"heading":"Resolución","level":3,"point":1,"sentences":["Aprobado."],"table":null},\
                 {"facts":[],"heading":"Cierre","level":2,"sentences":["Fin."],"table":null}],"title":"Acta núm. 1"}""";
         String stored = "{\"en\":" + text.formatted("Item") + ",\"es\":" + text.formatted("Punto") + "}";
-        CanonicalText.Both earlier = canonical.read(stored);
+        CanonicalText.Bilingual earlier = canonical.read(stored);
         UUID id = UUID.randomUUID();
         DraftPoint point = new DraftPoint(
                 id, id, 1, 1, new DraftPoint.Wording(id, 1, "Plan", "Hubo debate.", "", id, MinutesScene.BEGIN));
@@ -240,7 +240,7 @@ class MinutesTest {
                         () -> runner.run(
                                 SignMinutes.class,
                                 Target.of(id),
-                                new SentSignature(MinutesScene.PASSWORD, STATEMENT, null))))
+                                new MinutesSignatureRequest(MinutesScene.PASSWORD, STATEMENT, null))))
                 .isInstanceOf(StateMoved.class);
         community.run(council.chair(), () -> runner.run(ApproveMinutes.class, Target.of(id)));
         assertThatThrownBy(() -> community.run(council.chair(), () -> runner.run(ApproveMinutes.class, Target.of(id))))
@@ -250,18 +250,18 @@ class MinutesTest {
                         () -> runner.run(
                                 SignMinutes.class,
                                 Target.of(id),
-                                new SentSignature(MinutesScene.PASSWORD, STATEMENT, null))))
+                                new MinutesSignatureRequest(MinutesScene.PASSWORD, STATEMENT, null))))
                 .isInstanceOf(NotAllowed.class);
         community.run(
                 council.chair(),
                 () -> runner.run(
-                        SignMinutes.class, Target.of(id), new SentSignature(MinutesScene.PASSWORD, STATEMENT, null)));
+                        SignMinutes.class, Target.of(id), new MinutesSignatureRequest(MinutesScene.PASSWORD, STATEMENT, null)));
         assertThatThrownBy(() -> community.run(
                         council.chair(),
                         () -> runner.run(
                                 SignMinutes.class,
                                 Target.of(id),
-                                new SentSignature(MinutesScene.PASSWORD, STATEMENT, null))))
+                                new MinutesSignatureRequest(MinutesScene.PASSWORD, STATEMENT, null))))
                 .isInstanceOf(StateMoved.class);
     }
 
@@ -273,7 +273,7 @@ class MinutesTest {
         assertThatThrownBy(() -> community.run(
                         council.chair(),
                         () -> runner.run(
-                                SignMinutes.class, Target.of(id), new SentSignature("guess", STATEMENT, null))))
+                                SignMinutes.class, Target.of(id), new MinutesSignatureRequest("guess", STATEMENT, null))))
                 .isInstanceOf(FieldsRefused.class);
         assertThat(as(council.chair(), id).signatures()).isEmpty();
         assertThat(events(council)).endsWith("council.minutes-signature-refused");
@@ -281,7 +281,7 @@ class MinutesTest {
             assertThatThrownBy(() -> community.run(
                             council.chair(),
                             () -> runner.run(
-                                    SignMinutes.class, Target.of(id), new SentSignature("guess", STATEMENT, null))))
+                                    SignMinutes.class, Target.of(id), new MinutesSignatureRequest("guess", STATEMENT, null))))
                     .isInstanceOf(FieldsRefused.class);
         }
         assertThatThrownBy(() -> community.run(
@@ -289,7 +289,7 @@ class MinutesTest {
                         () -> runner.run(
                                 SignMinutes.class,
                                 Target.of(id),
-                                new SentSignature(MinutesScene.PASSWORD, STATEMENT, null))))
+                                new MinutesSignatureRequest(MinutesScene.PASSWORD, STATEMENT, null))))
                 .isInstanceOf(TooMany.class);
         assertThat(as(council.chair(), id).signatures()).isEmpty();
     }
@@ -301,20 +301,20 @@ class MinutesTest {
         assertThatThrownBy(() -> community.run(council.secretary(), () -> runner.run(
                                 CorrectMinutes.class,
                                 Target.of(id),
-                                new SentCorrection("Donde dice 15:04 son las 15:05.", null))
+                                new MinutesCorrectionRequest("Donde dice 15:04 son las 15:05.", null))
                         .id()))
                 .isInstanceOf(StateMoved.class);
         closed(council, id);
         byte[] before = paper.of(as(council.chair(), id), "es");
         assertThatThrownBy(() -> community.run(council.chair(), () -> runner.run(
-                                CorrectMinutes.class, Target.of(id), new SentCorrection("x", null))
+                                CorrectMinutes.class, Target.of(id), new MinutesCorrectionRequest("x", null))
                         .id()))
                 .isInstanceOf(NotAllowed.class);
 
         UUID additional = community.as(council.secretary(), () -> runner.run(
                         CorrectMinutes.class,
                         Target.of(id),
-                        new SentCorrection("Donde dice 15:04 son las 15:05.", null))
+                        new MinutesCorrectionRequest("Donde dice 15:04 son las 15:05.", null))
                 .id());
 
         Minutes correction = as(council.chair(), additional);
@@ -324,11 +324,11 @@ class MinutesTest {
         assertThat(corrected.correctedBy()).containsExactly(new Minutes.Link(additional, 2));
         assertThat(paper.of(corrected, "es")).isEqualTo(before);
         closed(council, additional);
-        assertThat(Paper.text(paper.of(as(council.chair(), additional), "es")))
+        assertThat(MinutesPdfText.text(paper.of(as(council.chair(), additional), "es")))
                 .contains("Acta adicional núm. 2")
                 .contains("Corrige Acta núm. 1")
                 .contains("Donde dice 15:04 son las 15:05.")
-                .contains(Paper.flat(corrected.digest()));
+                .contains(MinutesPdfText.flat(corrected.digest()));
     }
 
     @Test
@@ -416,11 +416,11 @@ class MinutesTest {
         community.run(
                 council.chair(),
                 () -> runner.run(
-                        SignMinutes.class, Target.of(id), new SentSignature(MinutesScene.PASSWORD, STATEMENT, null)));
+                        SignMinutes.class, Target.of(id), new MinutesSignatureRequest(MinutesScene.PASSWORD, STATEMENT, null)));
         community.run(
                 council.secretary(),
                 () -> runner.run(
-                        SignMinutes.class, Target.of(id), new SentSignature(MinutesScene.PASSWORD, STATEMENT, null)));
+                        SignMinutes.class, Target.of(id), new MinutesSignatureRequest(MinutesScene.PASSWORD, STATEMENT, null)));
     }
 
     /** The first of the annex that is called so. */

@@ -11,9 +11,9 @@ import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
 import org.hito.council.body.BodyKind;
 import org.hito.council.item.ItemKind;
-import org.hito.council.item.Paper;
+import org.hito.council.item.ItemDocument;
 import org.hito.council.item.Question;
-import org.hito.council.round.CastBallot.Said;
+import org.hito.council.round.CastBallot.BallotContent;
 import org.hito.council.rule.CouncilRule;
 import org.hito.council.rule.Vote;
 import org.hito.council.session.SessionClient;
@@ -203,7 +203,7 @@ public class CouncilScene {
                 submission,
                 "M1 Actores movilizados",
                 "Resumen para el consejo",
-                List.of(new Paper("Expediente", "/initiatives", "00")),
+                List.of(new ItemDocument("Expediente", "/initiatives", "00")),
                 parties,
                 director));
         processes.start("council-approval", opened.toString(), Map.of("initiativeId", initiative.toString()));
@@ -289,7 +289,7 @@ public class CouncilScene {
         run(scene.members().get(member), () -> castBallot.execute(last(scene).id(), said(vote)));
     }
 
-    public static Said said(Vote vote) {
+    public static BallotContent said(Vote vote) {
         return Community.said(vote);
     }
 

@@ -80,9 +80,9 @@ class RecusalTest {
         assertThat(scene.last(council).end().outcome()).isEqualTo(Outcome.APPROVED);
         assertThat(scene.state(council)).isEqualTo("COMPLETED");
         UUID member = council.members().get(2);
-        assertThatThrownBy(() -> scene.run(member, () -> access.papersMustBeOpen(council.item())))
+        assertThatThrownBy(() -> scene.run(member, () -> access.requireDocumentAccess(council.item())))
                 .isInstanceOf(NotAllowed.class);
-        assertThatThrownBy(() -> scene.run(member, () -> access.papersOfInitiativeMustBeOpen(council.initiative())))
+        assertThatThrownBy(() -> scene.run(member, () -> access.requireDossierAccess(council.initiative())))
                 .isInstanceOf(NotAllowed.class);
         assertThat(scene.trail(council)).contains("council.recusal-upheld");
     }
@@ -177,10 +177,10 @@ class RecusalTest {
             scene.vote(council, voter, Vote.APPROVE);
         }
         UUID later = scene.submits(council, Phase.STRATEGY);
-        scene.run(member, () -> access.papersMustBeOpen(later));
-        assertThatThrownBy(() -> scene.run(member, () -> access.papersMustBeOpen(council.item())))
+        scene.run(member, () -> access.requireDocumentAccess(later));
+        assertThatThrownBy(() -> scene.run(member, () -> access.requireDocumentAccess(council.item())))
                 .isInstanceOf(NotAllowed.class);
-        ClosedPapers closed = scene.as(member, () -> access.papersClosed(council.initiative()));
+        RestrictedDocuments closed = scene.as(member, () -> access.restrictedDocuments(council.initiative()));
         assertThat(closed.all()).isFalse();
         assertThat(closed.cover(paper)).isTrue();
         assertThat(closed.cover(scene.last(later).item().submittedAt())).isFalse();

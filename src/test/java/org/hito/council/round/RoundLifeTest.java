@@ -133,12 +133,12 @@ class RoundLifeTest {
         assertThat(scene.openTasks(council)).isEqualTo(2);
         assertThat(scene.last(council).tally().seats()).isEqualTo(2);
         assertThatThrownBy(() -> scene.vote(council, 2, APPROVE)).isInstanceOf(NotAllowed.class);
-        assertThatThrownBy(() -> scene.run(member, () -> access.papersMustBeOpen(council.item())))
+        assertThatThrownBy(() -> scene.run(member, () -> access.requireDocumentAccess(council.item())))
                 .isInstanceOf(NotAllowed.class);
-        assertThatThrownBy(() -> scene.run(member, () -> access.papersOfInitiativeMustBeOpen(council.initiative())))
+        assertThatThrownBy(() -> scene.run(member, () -> access.requireDossierAccess(council.initiative())))
                 .isInstanceOf(NotAllowed.class);
-        scene.run(council.chair(), () -> access.papersMustBeOpen(council.item()));
-        scene.run(council.chair(), () -> access.papersOfInitiativeMustBeOpen(council.initiative()));
+        scene.run(council.chair(), () -> access.requireDocumentAccess(council.item()));
+        scene.run(council.chair(), () -> access.requireDossierAccess(council.initiative()));
     }
 
     @Test
@@ -309,7 +309,7 @@ class RoundLifeTest {
         assertThat(scene.last(again).number()).isEqualTo(1);
         assertThat(scene.last(again).roll()).extracting(RollSeat::recused).containsExactly(false, false, false, true);
         assertThat(scene.openTasks(again)).isEqualTo(3);
-        assertThatThrownBy(() -> scene.run(first.members().get(3), () -> access.papersMustBeOpen(again.item())))
+        assertThatThrownBy(() -> scene.run(first.members().get(3), () -> access.requireDocumentAccess(again.item())))
                 .isInstanceOf(NotAllowed.class);
     }
 
@@ -406,7 +406,7 @@ class RoundLifeTest {
         assertThat(round.tally().seats()).isEqualTo(3);
         assertThatThrownBy(() -> scene.run(council.director(), () -> castBallot.execute(round.id(), said(APPROVE))))
                 .isInstanceOf(NotAllowed.class);
-        scene.run(council.director(), () -> access.papersMustBeOpen(council.item()));
+        scene.run(council.director(), () -> access.requireDocumentAccess(council.item()));
     }
 
     @Test

@@ -16,7 +16,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
 import org.hito.assurance.proof.UnpackedProof;
-import org.hito.council.round.CastBallot.Said;
+import org.hito.council.round.CastBallot.BallotContent;
 import org.hito.council.round.CouncilScene.Before;
 import org.hito.council.rule.Vote;
 import org.hito.testing.As;
@@ -85,7 +85,7 @@ class RoundPageTest {
                 council.members().get(1),
                 () -> castBallot.execute(
                         round,
-                        new Said(
+                        new BallotContent(
                                 Vote.APPROVE_WITH_CONDITIONS,
                                 "Falta un socio",
                                 List.of(new Condition("Firmar con el puerto", LocalDate.of(2199, 3, 1))),

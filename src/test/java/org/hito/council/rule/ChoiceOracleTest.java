@@ -56,17 +56,17 @@ class ChoiceOracleTest {
         List<Marks> marks = IntStream.range(0, cast.size())
                 .mapToObj(it -> new Marks(cast.get(it), it == 0))
                 .toList();
-        for (ChosenBy by : ChosenBy.values()) {
-            for (Tie tie : Tie.values()) {
-                for (String majority : by == ChosenBy.MAJORITY ? MAJORITIES : MAJORITIES.subList(0, 1)) {
-                    Choice choice = new Choice(named(options), places, by, tie, null);
+        for (WinningRule by : WinningRule.values()) {
+            for (TieBreak tieBreak : TieBreak.values()) {
+                for (String majority : by == WinningRule.MAJORITY ? MAJORITIES : MAJORITIES.subList(0, 1)) {
+                    Choice choice = new Choice(named(options), places, by, tieBreak, null);
 
-                    Result result = policy.count(choice, List.of(), Measure.of(majority), base, marks);
+                    Result result = policy.count(choice, List.of(), VoteRequirement.of(majority), base, marks);
 
                     assertThat(new TreeSet<>(result.chosen()))
-                            .as("%s of %d by %s, %s, %s", cast, places, by, tie, majority)
+                            .as("%s of %d by %s, %s, %s", cast, places, by, tieBreak, majority)
                             .isEqualTo(
-                                    chosen(cast, options, places, by == ChosenBy.MAJORITY ? majority : "", tie, base));
+                                    chosen(cast, options, places, by == WinningRule.MAJORITY ? majority : "", tieBreak, base));
                     assertThat(result.chosen()).hasSizeLessThanOrEqualTo(places).noneMatch(result.tied()::contains);
                     compared++;
                 }
@@ -75,7 +75,7 @@ class ChoiceOracleTest {
     }
 
     private static Set<Integer> chosen(
-            List<Set<Integer>> cast, int options, int places, String majority, Tie tie, int base) {
+            List<Set<Integer>> cast, int options, int places, String majority, TieBreak tieBreak, int base) {
         int[] votes = new int[options + 1];
         cast.forEach(ballot -> ballot.forEach(it -> votes[it]++));
         Set<Integer> chosen = new TreeSet<>();
@@ -96,7 +96,7 @@ class ChoiceOracleTest {
                 tied.add(one);
             }
         }
-        if (tie == Tie.CHAIR && !cast.isEmpty()) {
+        if (tieBreak == TieBreak.CHAIR && !cast.isEmpty()) {
             tied.retainAll(cast.get(0));
             if (chosen.size() + tied.size() <= places) {
                 chosen.addAll(tied);

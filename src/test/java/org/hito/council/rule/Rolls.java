@@ -79,8 +79,8 @@ public final class Rolls {
     }
 
     /** The first seat is the chair's. */
-    public static List<SeatStanding> roll(Body body) {
-        List<SeatStanding> roll = new ArrayList<>();
+    public static List<SeatVoteState> roll(Body body) {
+        List<SeatVoteState> roll = new ArrayList<>();
         roll.add(standing(body.chair(), true));
         for (Act act : Act.values()) {
             for (int seat = 0; seat < body.others()[act.ordinal()]; seat++) {
@@ -90,25 +90,25 @@ public final class Rolls {
         return roll;
     }
 
-    public static SeatStanding standing(Act act, boolean chair) {
+    public static SeatVoteState standing(Act act, boolean chair) {
         return switch (act) {
-            case ABSENT -> new SeatStanding(chair, true, false, null);
-            case ATTENDING -> new SeatStanding(chair, true, false, true, null);
-            case VACANT -> new SeatStanding(chair, false, false, null);
-            case RECUSED -> new SeatStanding(chair, true, true, true, null);
-            case RECUSED_AFTER_VOTING -> new SeatStanding(chair, true, true, Vote.REJECT);
-            default -> new SeatStanding(chair, true, false, Vote.valueOf(act.name()));
+            case ABSENT -> new SeatVoteState(chair, true, false, null);
+            case ATTENDING -> new SeatVoteState(chair, true, false, true, null);
+            case VACANT -> new SeatVoteState(chair, false, false, null);
+            case RECUSED -> new SeatVoteState(chair, true, true, true, null);
+            case RECUSED_AFTER_VOTING -> new SeatVoteState(chair, true, true, Vote.REJECT);
+            default -> new SeatVoteState(chair, true, false, Vote.valueOf(act.name()));
         };
     }
 
     public static CouncilRule rule(Text text) {
         return new CouncilRule(
                 "simple",
-                Measure.of(text.quorum().toString()),
+                VoteRequirement.of(text.quorum().toString()),
                 text.byPresence() ? QuorumBy.PRESENCE : QuorumBy.BALLOTS,
                 text.byAll(),
                 null,
-                Measure.of(text.threshold().toString()),
+                VoteRequirement.of(text.threshold().toString()),
                 switch (text.base()) {
                     case 'S' -> ThresholdBase.SEATS;
                     case 'P' -> ThresholdBase.PRESENT;

@@ -15,7 +15,7 @@ public final class Rules {
         return rule(null, false, shown);
     }
 
-    public static CouncilRule secondCall(Measure quorum) {
+    public static CouncilRule secondCall(VoteRequirement quorum) {
         return rule(quorum, false, BallotsShown.COUNT_AT_ONCE);
     }
 
@@ -60,7 +60,7 @@ public final class Rules {
                 true, false);
     }
 
-    private static CouncilRule rule(@Nullable Measure secondCall, boolean substitutes, BallotsShown shown) {
+    private static CouncilRule rule(@Nullable VoteRequirement secondCall, boolean substitutes, BallotsShown shown) {
         return CouncilRule.of(
                 null,
                 null,

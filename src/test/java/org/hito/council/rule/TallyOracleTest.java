@@ -123,7 +123,7 @@ class TallyOracleTest {
         RuleOracle oracle = new RuleOracle(plain);
         CouncilRule rule = Rolls.rule(text);
         Rolls.every(5, IN_SESSION, body -> {
-            List<SeatStanding> roll = Rolls.roll(body);
+            List<SeatVoteState> roll = Rolls.roll(body);
             List<Vote> votes = new ArrayList<>(
                     roll.stream().flatMap(it -> Stream.ofNullable(it.vote())).toList());
             Collections.reverse(votes);
@@ -161,7 +161,7 @@ class TallyOracleTest {
                 first.shortNotice(),
                 first.conditionsBy());
         for (int seats = 0; seats <= Depth.of(5, 7); seats++) {
-            Rolls.every(seats, IN_SESSION, body -> compare(text, body, rule, new Call(!text.byAll(), true)));
+            Rolls.every(seats, IN_SESSION, body -> compare(text, body, rule, new VoteCall(!text.byAll(), true)));
         }
     }
 
@@ -186,7 +186,7 @@ class TallyOracleTest {
         Random random = new Random(41);
         for (int round = 0; round < Depth.of(300, 2_000); round++) {
             CouncilRule rule = Rolls.rule(Rolls.someRule(random));
-            List<SeatStanding> last = Rolls.roll(Rolls.some(random, 1 + random.nextInt(20), 4));
+            List<SeatVoteState> last = Rolls.roll(Rolls.some(random, 1 + random.nextInt(20), 4));
             Outcome resolved = null;
             for (int order = 0; order < 4; order++) {
                 List<Integer> arrival = new ArrayList<>();
@@ -208,9 +208,9 @@ class TallyOracleTest {
         Random random = new Random(42);
         for (int round = 0; round < 5_000; round++) {
             CouncilRule rule = Rolls.rule(Rolls.someRule(random));
-            List<SeatStanding> roll = Rolls.roll(Rolls.some(random, 1 + random.nextInt(20), 20));
+            List<SeatVoteState> roll = Rolls.roll(Rolls.some(random, 1 + random.nextInt(20), 20));
             Tally tally = policy.tally(rule, roll);
-            List<SeatStanding> shuffled = new ArrayList<>(roll);
+            List<SeatVoteState> shuffled = new ArrayList<>(roll);
             Collections.shuffle(shuffled, random);
             assertThat(policy.tally(rule, shuffled)).isEqualTo(tally);
         }
@@ -221,20 +221,20 @@ class TallyOracleTest {
         Random random = new Random(43);
         for (int round = 0; round < 5_000; round++) {
             CouncilRule rule = Rolls.rule(Rolls.someRule(random));
-            List<SeatStanding> roll = Rolls.roll(Rolls.some(random, 1 + random.nextInt(12), 12));
-            List<SeatStanding> counting =
-                    roll.stream().filter(SeatStanding::counts).toList();
+            List<SeatVoteState> roll = Rolls.roll(Rolls.some(random, 1 + random.nextInt(12), 12));
+            List<SeatVoteState> counting =
+                    roll.stream().filter(SeatVoteState::counts).toList();
             assertThat(policy.tally(rule, counting)).isEqualTo(policy.tally(rule, roll));
         }
     }
 
     /** Ballots arrive one by one until the round is settled; what it resolves then, or with the last one. */
-    private Outcome closedIn(List<Integer> arrival, CouncilRule rule, List<SeatStanding> last) {
-        List<SeatStanding> now = new ArrayList<>();
-        for (SeatStanding seat : last) {
+    private Outcome closedIn(List<Integer> arrival, CouncilRule rule, List<SeatVoteState> last) {
+        List<SeatVoteState> now = new ArrayList<>();
+        for (SeatVoteState seat : last) {
             now.add(
                     seat.counts() && seat.vote() != null
-                            ? new SeatStanding(seat.chair(), true, false, seat.attending(), null)
+                            ? new SeatVoteState(seat.chair(), true, false, seat.attending(), null)
                             : seat);
         }
         for (int seat : arrival) {
@@ -251,9 +251,9 @@ class TallyOracleTest {
         compare(text, body, asked(text).rule, call(text));
     }
 
-    private void compare(Text text, Body body, CouncilRule rule, Call call) {
+    private void compare(Text text, Body body, CouncilRule rule, VoteCall voteCall) {
         RuleOracle oracle = asked(text).oracle;
-        Tally tally = policy.tally(rule, call, Rolls.roll(body));
+        Tally tally = policy.tally(rule, voteCall, Rolls.roll(body));
         Result now = oracle.closedNow(body);
         Set<Result> reachable = oracle.reachable(body);
         boolean same = (tally.outcome() == null ? "LAPSED" : tally.outcome().name()).equals(now.name())
@@ -278,8 +278,8 @@ class TallyOracleTest {
     }
 
     /** A vote by all is a written one; everything else is asked as in a session, where presence is told from voting. */
-    private static Call call(Text text) {
-        return new Call(!text.byAll(), false);
+    private static VoteCall call(Text text) {
+        return new VoteCall(!text.byAll(), false);
     }
 
     private void compareNeeded(Text text, Body body) {

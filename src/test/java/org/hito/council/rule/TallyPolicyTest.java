@@ -28,12 +28,12 @@ class TallyPolicyTest {
         Random random = new Random(7);
         for (int round = 0; round < 3_000; round++) {
             CouncilRule rule = Rolls.rule(Rolls.someRule(random));
-            List<SeatStanding> roll = Rolls.roll(Rolls.some(random, 1 + random.nextInt(12), 12));
+            List<SeatVoteState> roll = Rolls.roll(Rolls.some(random, 1 + random.nextInt(12), 12));
             Tally before = policy.tally(rule, roll);
             for (int seat = 0; before.settled() && seat < roll.size(); seat++) {
-                SeatStanding open = roll.get(seat);
+                SeatVoteState open = roll.get(seat);
                 if (open.counts() && open.vote() == null) {
-                    List<SeatStanding> then = new ArrayList<>(roll);
+                    List<SeatVoteState> then = new ArrayList<>(roll);
                     then.set(seat, Rolls.standing(RuleOracle.BALLOTS[random.nextInt(5)], open.chair()));
                     Tally after = policy.tally(rule, then);
                     assertThat(after.settled()).isTrue();
@@ -102,17 +102,17 @@ class TallyPolicyTest {
         Random random = new Random(3);
         for (int round = 0; round < 3_000; round++) {
             CouncilRule rule = Rolls.rule(Rolls.someRule(random));
-            List<SeatStanding> roll = Rolls.roll(Rolls.some(random, 1 + random.nextInt(7), 7));
-            Tally tally = policy.tally(rule, new Call(random.nextBoolean(), false), roll);
-            for (Reason reason : concat(tally.reasons(), tally.verdict(), rule.inWords())) {
-                assertThat(reason.in(texts(), Locale.ROOT)).doesNotContain("{");
-                assertThat(reason.in(texts(), Locale.ENGLISH)).isNotEqualTo(reason.in(texts(), Locale.ROOT));
+            List<SeatVoteState> roll = Rolls.roll(Rolls.some(random, 1 + random.nextInt(7), 7));
+            Tally tally = policy.tally(rule, new VoteCall(random.nextBoolean(), false), roll);
+            for (RuleMessage ruleMessage : concat(tally.reasons(), tally.verdict(), rule.inWords())) {
+                assertThat(ruleMessage.in(texts(), Locale.ROOT)).doesNotContain("{");
+                assertThat(ruleMessage.in(texts(), Locale.ENGLISH)).isNotEqualTo(ruleMessage.in(texts(), Locale.ROOT));
             }
         }
         for (RulePack pack : RulePack.values()) {
-            assertThat(pack.rule().inWords()).isNotEmpty().allSatisfy(reason -> assertThat(
-                            reason.in(texts(), Locale.ENGLISH))
-                    .isNotEqualTo(reason.in(texts(), Locale.ROOT)));
+            assertThat(pack.rule().inWords()).isNotEmpty().allSatisfy(ruleMessage -> assertThat(
+                            ruleMessage.in(texts(), Locale.ENGLISH))
+                    .isNotEqualTo(ruleMessage.in(texts(), Locale.ROOT)));
         }
     }
 
@@ -129,7 +129,7 @@ class TallyPolicyTest {
     @Test
     void in_a_board_the_majority_is_that_of_its_members_and_not_of_those_present() {
         CouncilRule board = RulePack.COMMERCIAL_CODE_BOARDS.rule();
-        Call session = new Call(true, false);
+        VoteCall session = new VoteCall(true, false);
         List<Act> five = List.of(APPROVE, APPROVE, APPROVE, REJECT, REJECT, ABSENT);
         assertThat(policy.tally(board, session, roll(five)).outcome()).isEqualTo(Outcome.RETURNED);
         List<Act> four = List.of(APPROVE, APPROVE, APPROVE, APPROVE, ABSENT, ABSENT);
@@ -140,7 +140,7 @@ class TallyPolicyTest {
 
     @Test
     void four_of_six_reach_at_least_two_thirds_and_are_not_more_than_two_thirds() {
-        List<SeatStanding> six = roll(List.of(APPROVE, APPROVE, APPROVE, APPROVE, REJECT, REJECT));
+        List<SeatVoteState> six = roll(List.of(APPROVE, APPROVE, APPROVE, APPROVE, REJECT, REJECT));
 
         assertThat(policy.tally(majority(">=2/3"), six).outcome()).isEqualTo(Outcome.APPROVED);
         assertThat(policy.tally(majority("2/3"), six).outcome()).isEqualTo(Outcome.RETURNED);
@@ -149,12 +149,12 @@ class TallyPolicyTest {
     }
 
     private static CouncilRule majority(String share) {
-        return new CouncilRule("simple", Share.HALF, Measure.of(share), false, 5);
+        return new CouncilRule("simple", Share.HALF, VoteRequirement.of(share), false, 5);
     }
 
     private static String words(CouncilRule rule) {
         return rule.inWords().stream()
-                .map(reason -> reason.in(texts(), Locale.ROOT))
+                .map(ruleMessage -> ruleMessage.in(texts(), Locale.ROOT))
                 .collect(Collectors.joining(" "));
     }
 
@@ -178,13 +178,13 @@ class TallyPolicyTest {
                 5,
                 false,
                 WaivedBy.BODY);
-        List<SeatStanding> roll = roll(List.of(APPROVE, APPROVE, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT));
+        List<SeatVoteState> roll = roll(List.of(APPROVE, APPROVE, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT));
         assertThat(policy.tally(rule, roll).outcome()).isNull();
-        assertThat(policy.tally(rule, new Call(false, true), roll).outcome()).isEqualTo(Outcome.APPROVED);
+        assertThat(policy.tally(rule, new VoteCall(false, true), roll).outcome()).isEqualTo(Outcome.APPROVED);
     }
 
-    private static List<Reason> concat(List<Reason> a, List<Reason> b, List<Reason> c) {
-        List<Reason> all = new ArrayList<>(a);
+    private static List<RuleMessage> concat(List<RuleMessage> a, List<RuleMessage> b, List<RuleMessage> c) {
+        List<RuleMessage> all = new ArrayList<>(a);
         all.addAll(b);
         all.addAll(c);
         return all;
@@ -194,8 +194,8 @@ class TallyPolicyTest {
         return policy.tally(CouncilRule.SIMPLE, roll(List.of(acts)));
     }
 
-    private static List<SeatStanding> roll(List<Act> acts) {
-        List<SeatStanding> roll = new ArrayList<>();
+    private static List<SeatVoteState> roll(List<Act> acts) {
+        List<SeatVoteState> roll = new ArrayList<>();
         for (Act act : acts) {
             roll.add(Rolls.standing(act, roll.isEmpty()));
         }
@@ -204,7 +204,7 @@ class TallyPolicyTest {
 
     private static List<String> spanish(Tally tally) {
         return tally.reasons().stream()
-                .map(reason -> reason.in(texts(), Locale.ROOT))
+                .map(ruleMessage -> ruleMessage.in(texts(), Locale.ROOT))
                 .toList();
     }
 

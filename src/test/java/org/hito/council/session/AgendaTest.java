@@ -90,7 +90,7 @@ class AgendaTest {
                         "Invitados",
                         "Marta Ruiz")
                 .doesNotContain("era de cero");
-        assertThat(client.trailOf(council.body())).contains("council.point-taken-up", "council.point-heard");
+        assertThat(client.auditLogOf(council.body())).contains("council.point-taken-up", "council.point-heard");
     }
 
     @Test

@@ -16,7 +16,7 @@ import org.hito.council.round.NoteAttendance;
 import org.hito.council.round.OpenItem;
 import org.hito.council.round.OpenRound;
 import org.hito.council.round.RollSeat;
-import org.hito.council.rule.Reason;
+import org.hito.council.rule.RuleMessage;
 import org.hito.council.rule.RulePack;
 import org.hito.council.rule.Tally;
 import org.hito.platform.StateMoved;
@@ -59,7 +59,7 @@ class AttendanceTest {
         assertThat(scene.last(item).tally().quorum()).isFalse();
         assertThat(scene.last(item).open()).isTrue();
         assertThat(scene.last(item).tally().verdict())
-                .containsExactly(Reason.of("council.tally.lapsed.present", 2, 5, 3));
+                .containsExactly(RuleMessage.of("council.tally.lapsed.present", 2, 5, 3));
     }
 
     @Test

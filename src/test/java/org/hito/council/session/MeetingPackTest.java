@@ -21,7 +21,7 @@ import org.apache.pdfbox.pdmodel.encryption.StandardProtectionPolicy;
 import org.apache.pdfbox.pdmodel.interactive.action.PDActionURI;
 import org.apache.pdfbox.pdmodel.interactive.documentnavigation.outline.PDOutlineItem;
 import org.apache.pdfbox.text.PDFTextStripper;
-import org.hito.council.minutes.Paper;
+import org.hito.council.minutes.MinutesPdfText;
 import org.hito.council.rule.CouncilRule;
 import org.junit.jupiter.api.Test;
 import org.springframework.mock.web.MockMultipartFile;
@@ -154,7 +154,7 @@ class MeetingPackTest extends SessionFixture {
     }
 
     private static String text(PDDocument pack) throws IOException {
-        return Paper.flat(new PDFTextStripper().getText(pack));
+        return MinutesPdfText.flat(new PDFTextStripper().getText(pack));
     }
 
     private static byte[] pdf(int pages, boolean encrypted) throws IOException {

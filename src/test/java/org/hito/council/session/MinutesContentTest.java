@@ -13,7 +13,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.council.minutes.MinutesList;
-import org.hito.council.minutes.Paper;
+import org.hito.council.minutes.MinutesPdfText;
 import org.hito.council.round.CouncilScene.Before;
 import org.hito.council.rule.CouncilRule;
 import org.hito.council.rule.Rules;
@@ -77,8 +77,8 @@ class MinutesContentTest extends SessionFixture {
         approveAndSign(minutes, member(1), secretary);
 
         byte[] pdf = file(secretary, minutes + "/pdf");
-        assertThat(Paper.pages(pdf)).isBetween(2, 3);
-        assertThat(Paper.text(pdf))
+        assertThat(MinutesPdfText.pages(pdf)).isBetween(2, 3);
+        assertThat(MinutesPdfText.text(pdf))
                 .containsSubsequence(
                         "Acta núm. 1",
                         "Sesión extraordinaria",
@@ -120,7 +120,7 @@ class MinutesContentTest extends SessionFixture {
         String minutes = close(member(0));
 
         assertThat(text(minutes)).contains("substitute (suplente de member4) estuvo presente y no votó.");
-        assertThat(Paper.text(file(secretary, minutes + "/annex.pdf")))
+        assertThat(MinutesPdfText.text(file(secretary, minutes + "/annex.pdf")))
                 .contains("Entidad 5 substitute (suplente de member4) Sin emitir");
     }
 
@@ -251,7 +251,7 @@ class MinutesContentTest extends SessionFixture {
         client.refused(404, council.director(), get(extract), null);
         approveAndSign(minutes, member(0), secretary);
 
-        assertThat(Paper.text(file(council.director(), extract)))
+        assertThat(MinutesPdfText.text(file(council.director(), extract)))
                 .contains("Extracto", "Verificación del quórum", "Debate propio.", "Firmar el convenio", "Tarea propia")
                 .doesNotContain("ajen", "Elección");
         assertThat(page(council.director(), "/rounds/" + scene.last(council).id()))
@@ -287,12 +287,12 @@ class MinutesContentTest extends SessionFixture {
         assertThat(List.of(
                         client.text(member(3), get(minutes)),
                         page(member(3), minutes),
-                        Paper.text(file(member(3), minutes + "/annex.pdf"))))
+                        MinutesPdfText.text(file(member(3), minutes + "/annex.pdf"))))
                 .isNotEmpty()
                 .allSatisfy(it ->
                         assertThat(it).contains("abierta", "Esta copia omite").doesNotContain("reservada"));
         assertThat(client.text(member(3), get(minutes))).contains("Hubo debate.");
-        assertThat(Paper.text(file(member(1), minutes + "/annex.pdf"))).contains("reservada");
+        assertThat(MinutesPdfText.text(file(member(1), minutes + "/annex.pdf"))).contains("reservada");
         List<UUID> round = List.of(scene.last(other).id());
         assertThat(scene.as(member(3), () -> inProofs.ofRounds(round))).isEmpty();
         assertThat(scene.as(member(1), () -> inProofs.ofRounds(round))).hasSize(1);

@@ -68,7 +68,7 @@ public class SessionClient {
         return JsonPath.read(ok(person, get("/api/tasks"), null), "$.items[*].definition");
     }
 
-    public List<String> trailOf(UUID body) {
+    public List<String> auditLogOf(UUID body) {
         return jdbc.sql("SELECT event FROM audit_entry WHERE stream = ? ORDER BY seq")
                 .param("body:" + body)
                 .query(String.class)

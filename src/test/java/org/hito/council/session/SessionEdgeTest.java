@@ -130,7 +130,7 @@ class SessionEdgeTest {
         assertThat(client.text(secretary, get(session + "/calendar")))
                 .contains("SEQUENCE:4", "2. Sede de la feria")
                 .doesNotContain("M1 Actores");
-        assertThat(client.trailOf(council.body())).contains("council.point-added", "council.point-left-out");
+        assertThat(client.auditLogOf(council.body())).contains("council.point-added", "council.point-left-out");
 
         clock.moveTo(client.planned(session, secretary).minusSeconds(1800));
         client.refused(409, secretary, post(session + "/items"), more);
@@ -252,18 +252,18 @@ class SessionEdgeTest {
         List<Throwable> opening = race(List.of(
                 () -> scene.run(
                         secretary,
-                        () -> runner.run(OpenPoint.class, Target.of(session).with("number", 1), SentWords.NONE)),
+                        () -> runner.run(OpenPoint.class, Target.of(session).with("number", 1), SessionTextRequest.NONE)),
                 () -> scene.run(
                         council.chair(),
-                        () -> runner.run(OpenPoint.class, Target.of(session).with("number", 2), SentWords.NONE))));
+                        () -> runner.run(OpenPoint.class, Target.of(session).with("number", 2), SessionTextRequest.NONE))));
         assertThat(opening).singleElement().isInstanceOf(StateMoved.class);
         List<Throwable> closing = race(List.of(
                 () -> scene.run(
-                        council.chair(), () -> runner.run(CloseSession.class, Target.of(session), SentWords.NONE)),
+                        council.chair(), () -> runner.run(CloseSession.class, Target.of(session), SessionTextRequest.NONE)),
                 () -> scene.run(
-                        council.chair(), () -> runner.run(CloseSession.class, Target.of(session), SentWords.NONE))));
+                        council.chair(), () -> runner.run(CloseSession.class, Target.of(session), SessionTextRequest.NONE))));
         assertThat(closing).singleElement().isInstanceOf(StateMoved.class);
-        assertThat(client.trailOf(council.body())).containsOnlyOnce("council.session-closed");
+        assertThat(client.auditLogOf(council.body())).containsOnlyOnce("council.session-closed");
     }
 
     @Test
@@ -276,9 +276,9 @@ class SessionEdgeTest {
         List<Throwable> refused = race(List.of(
                 () -> scene.run(
                         secretary,
-                        () -> runner.run(OpenPoint.class, Target.of(session).with("number", 2), SentWords.NONE)),
+                        () -> runner.run(OpenPoint.class, Target.of(session).with("number", 2), SessionTextRequest.NONE)),
                 () -> scene.run(
-                        council.chair(), () -> runner.run(CloseSession.class, Target.of(session), SentWords.NONE))));
+                        council.chair(), () -> runner.run(CloseSession.class, Target.of(session), SessionTextRequest.NONE))));
 
         assertThat(refused).hasSizeLessThan(2).hasOnlyElementsOfType(StateMoved.class);
         String closed = client.ok(secretary, get(path), null);
@@ -295,14 +295,14 @@ class SessionEdgeTest {
         String path = begun(council, secretary, "Sede de la feria");
         UUID session = client.id(path);
         scene.run(
-                secretary, () -> runner.run(OpenPoint.class, Target.of(session).with("number", 1), SentWords.NONE));
+                secretary, () -> runner.run(OpenPoint.class, Target.of(session).with("number", 1), SessionTextRequest.NONE));
         UUID round = scene.last(council).id();
         scene.run(council.chair(), () -> scene.cast(round, Vote.APPROVE));
 
         List<Throwable> refused = race(List.of(
                 () -> scene.run(council.members().get(1), () -> scene.cast(round, Vote.APPROVE)),
                 () -> scene.run(
-                        council.chair(), () -> runner.run(CloseSession.class, Target.of(session), SentWords.NONE))));
+                        council.chair(), () -> runner.run(CloseSession.class, Target.of(session), SessionTextRequest.NONE))));
 
         assertThat(refused).hasSizeLessThan(2).hasOnlyElementsOfType(StateMoved.class);
         boolean counted = scene.rounds(council).stream()
@@ -326,8 +326,8 @@ class SessionEdgeTest {
 
         List<Throwable> refused = race(List.of(
                 () -> scene.run(
-                        council.chair(), () -> runner.run(CloseSession.class, Target.of(first), SentWords.NONE)),
-                () -> scene.run(secretary, () -> runner.run(CloseSession.class, Target.of(second), SentWords.NONE))));
+                        council.chair(), () -> runner.run(CloseSession.class, Target.of(first), SessionTextRequest.NONE)),
+                () -> scene.run(secretary, () -> runner.run(CloseSession.class, Target.of(second), SessionTextRequest.NONE))));
 
         assertThat(refused).isEmpty();
         assertThat(numbers(council)).containsExactly(1, 2);

@@ -45,7 +45,7 @@ class SessionLifeTest {
     CouncilCommands councils;
 
     @Autowired
-    SessionRecords records;
+    SessionReader records;
 
     @Autowired
     MovableClock clock;
@@ -94,7 +94,7 @@ class SessionLifeTest {
         assertThat(record.seats().get(3).arrived()).isAfter(record.started());
         assertThat(record.seats().get(4).gone()).isNotNull();
         assertThat(record.ended()).isAfter(record.started());
-        assertThat(client.trailOf(first.body()))
+        assertThat(client.auditLogOf(first.body()))
                 .containsSubsequence(
                         "council.session-convened",
                         "council.session-opened",

@@ -192,7 +192,7 @@ class SessionOutcomeTest {
         assertThat(client.text(secretary, get(session + "/calendar"))).contains("SEQUENCE:1");
         assertThat(scene.last(council).end().grounds())
                 .contains(String.valueOf(day.plusDays(7).getDayOfMonth()));
-        assertThat(client.trailOf(council.body())).contains("council.session-moved");
+        assertThat(client.auditLogOf(council.body())).contains("council.session-moved");
     }
 
     @Test

@@ -6,7 +6,7 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import java.io.IOException;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.council.minutes.Paper;
+import org.hito.council.minutes.MinutesPdfText;
 import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
@@ -51,13 +51,13 @@ class DossierPaperTest {
         scene.workUntilNothingWaits(stage);
 
         byte[] paper = print(200, chair, path + ".pdf?phase=MOBILISATION&round=1", "es");
-        String words = Paper.text(paper);
+        String words = MinutesPdfText.text(paper);
         assertThat(words)
                 .contains("Expediente · I. Movilización", "Formular la hipótesis", "Texto verosímil")
                 .contains("Comprobación Huella verificada", "Viabilidad del entorno");
-        assertThat(Paper.tight(words)).contains(hash(stage, Phase.MOBILISATION));
+        assertThat(MinutesPdfText.tight(words)).contains(hash(stage, Phase.MOBILISATION));
         assertThat(print(200, stage.director(), path + ".pdf", "es")).isEqualTo(paper);
-        assertThat(Paper.text(print(200, chair, path + ".pdf", "en"))).contains("Dossier", "Fingerprint verified");
+        assertThat(MinutesPdfText.text(print(200, chair, path + ".pdf", "en"))).contains("Dossier", "Fingerprint verified");
         print(404, chair, path + ".pdf?phase=MOBILISATION&round=2", "es");
         print(404, chair, path + ".pdf?phase=STRATEGY", "es");
         print(400, chair, path + ".pdf?phase=SOMETHING", "es");
@@ -81,7 +81,7 @@ class DossierPaperTest {
     }
 
     private String paper(Stage stage, String phase) throws IOException {
-        return Paper.text(print(
+        return MinutesPdfText.text(print(
                 200, stage.director(), "/initiatives/" + stage.initiative() + "/dossier.pdf?phase=" + phase, "es"));
     }
 

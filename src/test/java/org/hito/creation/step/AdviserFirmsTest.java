@@ -110,10 +110,10 @@ class AdviserFirmsTest {
                     .contains("«" + stranger + "»", "Pida a la dirección que la registre");
         }
         assertThat(bodies.seats(body)).isEmpty();
-        assertThat(scene.as(admin, () -> firms.free(bodies.get(body), List.of())))
+        assertThat(scene.as(admin, () -> firms.firmsWithoutSeat(bodies.get(body), List.of())))
                 .containsExactly("Conductores del Valle S.A.S.");
         seat(admin, body, "CONDUCTORES DEL VALLE SAS");
-        assertThat(scene.as(admin, () -> firms.free(bodies.get(body), bodies.seats(body))))
+        assertThat(scene.as(admin, () -> firms.firmsWithoutSeat(bodies.get(body), bodies.seats(body))))
                 .isEmpty();
         tell(stage, "Empresa de otra región", ActorKind.FIRM);
         seat(admin, body, "Empresa de otra región");
@@ -248,7 +248,7 @@ class AdviserFirmsTest {
         assertThatThrownBy(() -> seat(admin, body, today))
                 .isInstanceOf(StateMoved.class)
                 .hasMessageContaining("problem.institution-has-seat");
-        assertThat(scene.as(admin, () -> firms.free(bodies.get(body), bodies.seats(body))))
+        assertThat(scene.as(admin, () -> firms.firmsWithoutSeat(bodies.get(body), bodies.seats(body))))
                 .doesNotContain(today, before);
 
         rename(stage, today, "Confecciones " + mark);
@@ -320,7 +320,7 @@ class AdviserFirmsTest {
 
     private Set<UUID> twice(UUID reader, UUID body) {
         return scene.as(
-                reader, () -> firms.found(bodies.get(body), bodies.seats(body)).twice());
+                reader, () -> firms.warnings(bodies.get(body), bodies.seats(body)).twice());
     }
 
     private UUID council(UUID admin, Stage stage) {
@@ -355,6 +355,6 @@ class AdviserFirmsTest {
 
     private Set<UUID> strangers(UUID reader, UUID body) {
         return scene.as(
-                reader, () -> firms.found(bodies.get(body), bodies.seats(body)).strangers());
+                reader, () -> firms.warnings(bodies.get(body), bodies.seats(body)).strangers());
     }
 }

@@ -40,7 +40,7 @@ class OpinionApi {
         }
         return Optional.ofNullable(body)
                 .flatMap(Ids::find)
-                .map(it -> views.before(it, after, most))
+                .map(it -> views.ofBody(it, after, most))
                 .orElseGet(PageOf::empty);
     }
 

@@ -7,7 +7,7 @@ import org.hito.council.advisory.ConsultationEnd;
 import org.hito.council.advisory.Opinion;
 import org.hito.council.body.FirmPost;
 import org.hito.council.item.FrozenText;
-import org.hito.council.item.Paper;
+import org.hito.council.item.ItemDocument;
 import org.hito.council.round.web.RoundView;
 import org.hito.initiative.Phase;
 import org.hito.platform.PastMoment;
@@ -27,7 +27,7 @@ public record OpinionView(
         @Nullable Phase phase,
         String title,
         String text,
-        List<Paper> papers,
+        List<ItemDocument> papers,
         OffsetDateTime askedAt,
         OffsetDateTime deadline,
         String status,

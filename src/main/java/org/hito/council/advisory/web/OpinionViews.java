@@ -14,7 +14,7 @@ import org.hito.council.advisory.Consultations;
 import org.hito.council.advisory.GiveOpinion;
 import org.hito.council.advisory.OpinionContext;
 import org.hito.council.advisory.OpinionRequest;
-import org.hito.council.advisory.OpinionStanding;
+import org.hito.council.advisory.ConsultationViewer;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
 import org.hito.council.round.web.RoundView;
@@ -64,8 +64,8 @@ public class OpinionViews implements ApiView<OpinionContext, OpinionView> {
         return of(consultations.in(initiative));
     }
 
-    public PageOf<OpinionView> before(UUID body, @Nullable String after, int limit) {
-        return consultations.before(body, after, limit).with(this::of);
+    public PageOf<OpinionView> ofBody(UUID body, @Nullable String after, int limit) {
+        return consultations.ofBody(body, after, limit).with(this::of);
     }
 
     @Override
@@ -74,10 +74,10 @@ public class OpinionViews implements ApiView<OpinionContext, OpinionView> {
     }
 
     private List<OpinionView> of(List<OpinionRequest> requests) {
-        return requests.isEmpty() ? List.of() : of(requests, consultations.standing(requests));
+        return requests.isEmpty() ? List.of() : of(requests, consultations.viewer(requests));
     }
 
-    private List<OpinionView> of(List<OpinionRequest> requests, OpinionStanding reader) {
+    private List<OpinionView> of(List<OpinionRequest> requests, ConsultationViewer reader) {
         Map<UUID, String> about = initiatives.names(
                 requests.stream().map(OpinionRequest::initiative).collect(Collectors.toSet()));
         Map<UUID, Body> asked = bodies.all().stream().collect(Collectors.toMap(Body::id, Function.identity()));
@@ -85,7 +85,7 @@ public class OpinionViews implements ApiView<OpinionContext, OpinionView> {
                 .flatMap(it -> it.advisers().stream())
                 .map(Adviser::person)
                 .collect(Collectors.toSet()));
-        Map<UUID, Integer> heads = consultations.asked(requests);
+        Map<UUID, Integer> heads = consultations.adviserCounts(requests);
         return requests.stream()
                 .map(it -> view(
                         it,
@@ -138,7 +138,7 @@ public class OpinionViews implements ApiView<OpinionContext, OpinionView> {
     }
 
     /** Giving an opinion is a task and not a command, so its entry is added here. */
-    private List<String> may(OpinionRequest request, OpinionStanding reader) {
+    private List<String> may(OpinionRequest request, ConsultationViewer reader) {
         List<String> may = new ArrayList<>(commands.may(new OpinionContext(request, reader)));
         if (PastMoment.read() == null && give.permission(request, reader).isGranted()) {
             may.add("give");
@@ -147,16 +147,16 @@ public class OpinionViews implements ApiView<OpinionContext, OpinionView> {
     }
 
     private OpinionView.AdviserView adviser(Adviser adviser, @Nullable PersonView person) {
-        Adviser.Given given = adviser.given();
+        Adviser.Answer answer = adviser.given();
         return new OpinionView.AdviserView(
                 adviser.seat(),
                 person == null ? "" : person.username(),
                 name(person),
                 adviser.institution(),
                 adviser.post(),
-                given == null ? null : given.opinion(),
-                given == null ? null : given.grounds(),
-                given == null ? null : calendar.at(given.at()));
+                answer == null ? null : answer.opinion(),
+                answer == null ? null : answer.grounds(),
+                answer == null ? null : calendar.at(answer.at()));
     }
 
     private static String name(@Nullable PersonView person) {

@@ -13,12 +13,12 @@ import org.hito.council.body.AdviserFirms;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
 import org.hito.council.body.BodyKind;
-import org.hito.council.body.ReachableRule;
+import org.hito.council.body.RuleReachability;
 import org.hito.council.body.RuleVersion;
 import org.hito.council.body.RuleVersions;
 import org.hito.council.body.Seat;
 import org.hito.council.rule.CouncilRule;
-import org.hito.council.rule.Reason;
+import org.hito.council.rule.RuleMessage;
 import org.hito.council.rule.RulePack;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
@@ -62,18 +62,18 @@ public class BodyViews implements ApiView<Body, BodyView> {
                         seat.substitute() == null ? null : seat.substitute().person()))
                 .filter(Objects::nonNull)
                 .collect(Collectors.toSet()));
-        AdviserFirms.Found found = adviserFirms.found(body, seats);
-        Map<UUID, LocalDate> chairs = bodies.chairsToCome(body.id());
+        AdviserFirms.SeatWarnings seatWarnings = adviserFirms.warnings(body, seats);
+        Map<UUID, LocalDate> chairs = bodies.chairsElect(body.id());
         return new BodyView(
                 body.id(),
                 body.kind(),
                 body.name(),
                 seats.stream()
-                        .map(seat -> seat(seat, known, found, chairs.get(seat.id())))
+                        .map(seat -> seat(seat, known, seatWarnings, chairs.get(seat.id())))
                         .toList(),
-                inWords(body.rule()),
+                asText(body.rule()),
                 sentences(body.rule()),
-                told(ReachableRule.beyond(body, seats)),
+                translate(RuleReachability.unreachable(body, seats)),
                 body.rule(),
                 body.ruleVersion(),
                 body.initiative(),
@@ -92,7 +92,7 @@ public class BodyViews implements ApiView<Body, BodyView> {
     public List<String> freeFirms(Body body) {
         return body.kind() != BodyKind.ADVISORY_COUNCIL || body.initiative() == null
                 ? null
-                : adviserFirms.free(body, bodies.seats(body.id()));
+                : adviserFirms.firmsWithoutSeat(body, bodies.seats(body.id()));
     }
 
     /** Newest first. */
@@ -108,7 +108,7 @@ public class BodyViews implements ApiView<Body, BodyView> {
                             version.version(),
                             version.from(),
                             state(version, inForce, all),
-                            inWords(version.rule()),
+                            asText(version.rule()),
                             version.rule(),
                             maker == null ? null : maker.username(),
                             calendar.at(version.madeAt()));
@@ -137,26 +137,26 @@ public class BodyViews implements ApiView<Body, BodyView> {
     public List<BodyView.PackView> packs() {
         return Arrays.stream(RulePack.values())
                 .map(pack ->
-                        new BodyView.PackView(pack.id(), inWords(pack.rule()), sentences(pack.rule()), pack.rule()))
+                        new BodyView.PackView(pack.id(), asText(pack.rule()), sentences(pack.rule()), pack.rule()))
                 .toList();
     }
 
-    private String inWords(CouncilRule rule) {
+    private String asText(CouncilRule rule) {
         return String.join(" ", sentences(rule));
     }
 
     private List<String> sentences(CouncilRule rule) {
-        return told(rule.inWords());
+        return translate(rule.inWords());
     }
 
-    private List<String> told(List<Reason> reasons) {
+    private List<String> translate(List<RuleMessage> reasons) {
         return reasons.stream()
-                .map(reason -> reason.in(texts, LocaleContextHolder.getLocale()))
+                .map(ruleMessage -> ruleMessage.in(texts, LocaleContextHolder.getLocale()))
                 .toList();
     }
 
     private static BodyView.SeatView seat(
-            Seat seat, Map<UUID, PersonView> known, AdviserFirms.Found found, @Nullable LocalDate chairFrom) {
+            Seat seat, Map<UUID, PersonView> known, AdviserFirms.SeatWarnings seatWarnings, @Nullable LocalDate chairFrom) {
         PersonView holder = seat.holder() == null ? null : known.get(seat.holder());
         return new BodyView.SeatView(
                 seat.id(),
@@ -169,8 +169,8 @@ public class BodyViews implements ApiView<Body, BodyView> {
                 substitute(seat, known),
                 seat.post(),
                 chairFrom,
-                found.strangers().contains(seat.id()),
-                found.twice().contains(seat.id()));
+                seatWarnings.strangers().contains(seat.id()),
+                seatWarnings.twice().contains(seat.id()));
     }
 
     private static BodyView.@Nullable SubstituteView substitute(Seat seat, Map<UUID, PersonView> known) {

@@ -4,7 +4,7 @@ import java.io.Serializable;
 import java.time.LocalDate;
 import org.hito.council.rule.BallotsShown;
 import org.hito.council.rule.CouncilRule;
-import org.hito.council.rule.Measure;
+import org.hito.council.rule.VoteRequirement;
 import org.hito.council.rule.QuorumBy;
 import org.hito.council.rule.RulePack;
 import org.hito.council.rule.ThresholdBase;
@@ -52,7 +52,7 @@ record RuleInput(
                     measure(quorum, own.quorum()),
                     quorumBy == null ? own.quorumBy() : quorumBy,
                     Boolean.TRUE.equals(writtenByAll),
-                    secondCallQuorum == null || secondCallQuorum.isBlank() ? null : Measure.of(secondCallQuorum),
+                    secondCallQuorum == null || secondCallQuorum.isBlank() ? null : VoteRequirement.of(secondCallQuorum),
                     measure(threshold, own.threshold()),
                     thresholdOf == null ? own.thresholdOf() : thresholdOf,
                     minimumApprovals == null ? 0 : minimumApprovals,
@@ -72,7 +72,7 @@ record RuleInput(
         }
     }
 
-    private static Measure measure(@Nullable String typed, Measure otherwise) {
-        return typed == null || typed.isBlank() ? otherwise : Measure.of(typed);
+    private static VoteRequirement measure(@Nullable String typed, VoteRequirement otherwise) {
+        return typed == null || typed.isBlank() ? otherwise : VoteRequirement.of(typed);
     }
 }

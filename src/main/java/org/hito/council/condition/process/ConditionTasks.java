@@ -8,7 +8,7 @@ import java.util.UUID;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Position;
 import org.hito.council.condition.ConditionList;
-import org.hito.council.condition.FollowedCondition;
+import org.hito.council.condition.TrackedCondition;
 import org.hito.council.round.RoundList;
 import org.hito.platform.CommunityCalendar;
 import org.hito.workflow.task.TaskScope;
@@ -41,7 +41,7 @@ class ConditionTasks implements TaskScopes {
 
     @Override
     public TaskScope scope(String process, String businessKey) {
-        FollowedCondition condition = conditions.ofTask(UUID.fromString(businessKey));
+        TrackedCondition condition = conditions.ofTask(UUID.fromString(businessKey));
         UUID initiative = condition.initiative();
         Map<String, UUID> holders = new HashMap<>();
         holders.put("owner", condition.owner());
@@ -52,12 +52,12 @@ class ConditionTasks implements TaskScopes {
         return new TaskScope(initiative, null, calendar.endOf(condition.due()), holders);
     }
 
-    private boolean chairIsRecused(FollowedCondition condition) {
+    private boolean chairIsRecused(TrackedCondition condition) {
         return bodies.seats(condition.body()).stream()
                 .filter(seat -> seat.position() == Position.CHAIR)
                 .flatMap(seat -> Optional.ofNullable(seat.holder()).stream())
                 .anyMatch(chair -> rounds.last(condition.item())
-                        .filter(round -> round.papersClosedTo(chair))
+                        .filter(round -> round.documentsHiddenFrom(chair))
                         .isPresent());
     }
 }

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.council.condition.ConditionList;
-import org.hito.council.condition.FollowedCondition;
-import org.hito.council.condition.ShowEvidence;
+import org.hito.council.condition.TrackedCondition;
+import org.hito.council.condition.SubmitConditionEvidence;
 import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.TaskFacts;
@@ -17,24 +17,24 @@ import tools.jackson.databind.json.JsonMapper;
 class MeetConditionHandler implements FormHandler<MeetConditionForm> {
 
     private final ConditionList conditions;
-    private final ShowEvidence showEvidence;
+    private final SubmitConditionEvidence submitConditionEvidence;
     private final JsonMapper json;
 
-    MeetConditionHandler(ConditionList conditions, ShowEvidence showEvidence, JsonMapper json) {
+    MeetConditionHandler(ConditionList conditions, SubmitConditionEvidence submitConditionEvidence, JsonMapper json) {
         this.conditions = conditions;
-        this.showEvidence = showEvidence;
+        this.submitConditionEvidence = submitConditionEvidence;
         this.json = json;
     }
 
     @Override
     public FormPrefill prefill(TaskFacts task) {
-        FollowedCondition condition = conditions.ofTask(UUID.fromString(task.businessKey()));
+        TrackedCondition condition = conditions.ofTask(UUID.fromString(task.businessKey()));
         return FormPrefill.of(json.createObjectNode().put("condition", condition.text()));
     }
 
     @Override
     public Map<String, Object> submitted(TaskFacts task, MeetConditionForm form) {
-        showEvidence.execute(
+        submitConditionEvidence.execute(
                 UUID.fromString(task.businessKey()),
                 form.shown().strip(),
                 form.evidence() == null ? List.of() : form.evidence());

@@ -2,7 +2,7 @@ package org.hito.council.condition.process;
 
 import java.util.Map;
 import java.util.UUID;
-import org.hito.council.condition.FollowedCondition;
+import org.hito.council.condition.TrackedCondition;
 import org.hito.council.condition.VerifyCondition;
 import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.FormPrefill;
@@ -25,7 +25,7 @@ class VerifyConditionHandler implements FormHandler<VerifyConditionForm> {
 
     @Override
     public FormPrefill prefill(TaskFacts task) {
-        FollowedCondition condition = verify.toVerify(UUID.fromString(task.businessKey()));
+        TrackedCondition condition = verify.toVerify(UUID.fromString(task.businessKey()));
         ObjectNode data = json.createObjectNode().put("condition", condition.text());
         if (condition.evidence() != null) {
             data.put("shown", condition.evidence().text());
@@ -37,7 +37,7 @@ class VerifyConditionHandler implements FormHandler<VerifyConditionForm> {
     public Map<String, Object> submitted(TaskFacts task, VerifyConditionForm form) {
         UUID condition = UUID.fromString(task.businessKey());
         if (form.decision() == VerifyConditionForm.Decision.MET) {
-            verify.enough(condition);
+            verify.accept(condition);
         } else {
             verify.sendBack(condition, String.valueOf(form.grounds()).strip());
         }

@@ -15,8 +15,8 @@ import org.hito.command.ApiView;
 import org.hito.command.Commands;
 import org.hito.council.condition.ConditionAccess;
 import org.hito.council.condition.ConditionContext;
-import org.hito.council.condition.FollowedCondition;
-import org.hito.council.condition.Standing;
+import org.hito.council.condition.TrackedCondition;
+import org.hito.council.condition.ConditionPermissions;
 import org.hito.council.item.LapseConsequence;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
@@ -59,12 +59,12 @@ public class ConditionViews implements ApiView<ConditionContext, ConditionView> 
         this.commands = commands;
     }
 
-    public ConditionView of(FollowedCondition condition) {
+    public ConditionView of(TrackedCondition condition) {
         return of(List.of(condition)).get(0);
     }
 
-    public List<ConditionView> of(Collection<FollowedCondition> rows) {
-        return of(rows, access.standing(rows));
+    public List<ConditionView> of(Collection<TrackedCondition> rows) {
+        return of(rows, access.viewer(rows));
     }
 
     @Override
@@ -72,10 +72,10 @@ public class ConditionViews implements ApiView<ConditionContext, ConditionView> 
         return of(List.of(context.condition()), context.standing()).get(0);
     }
 
-    private List<ConditionView> of(Collection<FollowedCondition> rows, Standing standing) {
+    private List<ConditionView> of(Collection<TrackedCondition> rows, ConditionPermissions conditionPermissions) {
         Map<UUID, Initiative> about = initiatives
                 .all(rows.stream()
-                        .map(FollowedCondition::initiative)
+                        .map(TrackedCondition::initiative)
                         .filter(Objects::nonNull)
                         .collect(Collectors.toSet()))
                 .stream()
@@ -83,20 +83,20 @@ public class ConditionViews implements ApiView<ConditionContext, ConditionView> 
         Map<UUID, PersonView> names =
                 people.all(rows.stream().flatMap(ConditionViews::people).collect(Collectors.toSet()));
         return rows.stream()
-                .map(it -> view(it, about, names, commands.may(new ConditionContext(it, standing))))
+                .map(it -> view(it, about, names, commands.may(new ConditionContext(it, conditionPermissions))))
                 .toList();
     }
 
-    private static Stream<UUID> people(FollowedCondition condition) {
+    private static Stream<UUID> people(TrackedCondition condition) {
         return Stream.of(
                         Stream.of(condition.owner()),
-                        Stream.ofNullable(condition.evidence()).map(FollowedCondition.Evidence::by),
+                        Stream.ofNullable(condition.evidence()).map(TrackedCondition.Evidence::by),
                         Stream.ofNullable(condition.settled()).flatMap(it -> Stream.ofNullable(it.by())))
                 .flatMap(Function.identity());
     }
 
     private ConditionView view(
-            FollowedCondition it, Map<UUID, Initiative> about, Map<UUID, PersonView> names, List<String> may) {
+            TrackedCondition it, Map<UUID, Initiative> about, Map<UUID, PersonView> names, List<String> may) {
         Initiative initiative = it.initiative() == null ? null : about.get(it.initiative());
         return new ConditionView(
                 it.id(),
@@ -122,14 +122,14 @@ public class ConditionViews implements ApiView<ConditionContext, ConditionView> 
                 may);
     }
 
-    private @Nullable UUID motion(FollowedCondition it) {
+    private @Nullable UUID motion(TrackedCondition it) {
         return it.motion() == null
                 ? null
                 : rounds.last(it.motion()).map(Round::id).orElse(null);
     }
 
-    private ConditionView.@Nullable EvidenceView evidence(FollowedCondition it, Map<UUID, PersonView> names) {
-        FollowedCondition.Evidence shown = it.evidence();
+    private ConditionView.@Nullable EvidenceView evidence(TrackedCondition it, Map<UUID, PersonView> names) {
+        TrackedCondition.Evidence shown = it.evidence();
         if (shown == null) {
             return null;
         }
@@ -147,8 +147,8 @@ public class ConditionViews implements ApiView<ConditionContext, ConditionView> 
                 at(shown.at()));
     }
 
-    private ConditionView.@Nullable SettledView settled(FollowedCondition it, Map<UUID, PersonView> names) {
-        FollowedCondition.Settled settled = it.settled();
+    private ConditionView.@Nullable SettledView settled(TrackedCondition it, Map<UUID, PersonView> names) {
+        TrackedCondition.Settled settled = it.settled();
         if (settled == null) {
             return null;
         }

@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
 import org.hito.council.decision.DecisionRegister;
-import org.hito.council.decision.MemberRecords;
+import org.hito.council.decision.VotingRecordQuery;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
@@ -29,14 +29,14 @@ class DecisionApi {
     private final DecisionRegister register;
     private final DecisionViews views;
     private final DecisionExport export;
-    private final MemberRecords members;
+    private final VotingRecordQuery members;
     private final MemberViews memberViews;
 
     DecisionApi(
             DecisionRegister register,
             DecisionViews views,
             DecisionExport export,
-            MemberRecords members,
+            VotingRecordQuery members,
             MemberViews memberViews) {
         this.register = register;
         this.views = views;
@@ -50,7 +50,7 @@ class DecisionApi {
             summary = "List decisions, newest first",
             description = "`from` and `to` are inclusive dates. `review` is DUE or PLANNED.")
     PageOf<DecisionView> list(
-            @ParameterObject @ModelAttribute AskedDecisions asked,
+            @ParameterObject @ModelAttribute DecisionQuery asked,
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {
         return register.page(asked.filter(), after, PageLimit.of(limit)).with(views::of);
@@ -68,7 +68,7 @@ class DecisionApi {
             content = {@Content(mediaType = "text/csv"), @Content(mediaType = "application/pdf")})
     void export(
             @RequestParam(defaultValue = "csv") String format,
-            @ParameterObject @ModelAttribute AskedDecisions asked,
+            @ParameterObject @ModelAttribute DecisionQuery asked,
             HttpServletResponse response)
             throws IOException {
         export.write(format, asked, response);

@@ -60,12 +60,12 @@ class DecisionExport {
 
     private final DecisionRegister register;
     private final DecisionViews views;
-    private final DecisionSheet sheet;
+    private final DecisionRegisterPdf sheet;
     private final Moments moments;
     private final MessageSource texts;
 
     DecisionExport(
-            DecisionRegister register, DecisionViews views, DecisionSheet sheet, Moments moments, MessageSource texts) {
+            DecisionRegister register, DecisionViews views, DecisionRegisterPdf sheet, Moments moments, MessageSource texts) {
         this.register = register;
         this.views = views;
         this.sheet = sheet;
@@ -73,12 +73,12 @@ class DecisionExport {
         this.texts = texts;
     }
 
-    void write(String format, AskedDecisions asked, HttpServletResponse response) throws IOException {
+    void write(String format, DecisionQuery asked, HttpServletResponse response) throws IOException {
         DecisionFilter filter = asked.filter();
         if (!FORMATS.contains(format)) {
             throw new BadInput("problem.bad-choice", "format", String.join(", ", FORMATS));
         }
-        register.exported(format, asked.told());
+        register.recordExport(format, asked.parameters());
         response.setHeader("Content-Disposition", "attachment; filename=\"decisions." + format + "\"");
         if (format.equals("pdf")) {
             response.setContentType("application/pdf");
@@ -93,7 +93,7 @@ class DecisionExport {
     private void csv(DecisionFilter filter, PrintWriter out) {
         out.write('\ufeff');
         List<String> header = new ArrayList<>(COLUMNS);
-        IN_WORDS.forEach(it -> header.add(say("council.decisions.column." + it)));
+        IN_WORDS.forEach(it -> header.add(message("council.decisions.column." + it)));
         // last, so that the other columns keep their positions
         header.add("integrity_warning");
         out.write(Csv.downloadLine(header.toArray()));
@@ -130,13 +130,13 @@ class DecisionExport {
                 it.id(),
                 it.chosen() == null ? null : String.join("; ", it.chosen()),
                 moments.day(it.decidedAt().toInstant()),
-                say("status." + it.outcome()),
-                it.phase() == null ? null : say("Phase." + it.phase()),
-                say(it.inSession() ? "council.decision.in-session" : "council.decision.in-writing"),
+                message("status." + it.outcome()),
+                it.phase() == null ? null : message("Phase." + it.phase()),
+                message(it.inSession() ? "council.decision.in-session" : "council.decision.in-writing"),
                 it.integrityWarning());
     }
 
-    private String say(String key) {
+    private String message(String key) {
         return texts.getMessage(key, null, LocaleContextHolder.getLocale());
     }
 

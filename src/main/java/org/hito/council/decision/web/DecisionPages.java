@@ -8,7 +8,7 @@ import org.hito.council.body.Bodies;
 import org.hito.council.decision.Decision;
 import org.hito.council.decision.DecisionFilter;
 import org.hito.council.decision.DecisionRegister;
-import org.hito.council.decision.MemberRecords;
+import org.hito.council.decision.VotingRecordQuery;
 import org.hito.council.item.ItemTitles;
 import org.hito.council.round.RoundAccess;
 import org.hito.council.round.web.RoundPageModel;
@@ -38,7 +38,7 @@ class DecisionPages {
     private final DecisionViews views;
     private final RoundAccess rounds;
     private final DecisionExport export;
-    private final MemberRecords members;
+    private final VotingRecordQuery members;
     private final MemberViews memberViews;
     private final Bodies bodies;
     private final InitiativeChoices initiatives;
@@ -50,7 +50,7 @@ class DecisionPages {
             DecisionViews views,
             RoundAccess rounds,
             DecisionExport export,
-            MemberRecords members,
+            VotingRecordQuery members,
             MemberViews memberViews,
             Bodies bodies,
             InitiativeChoices initiatives,
@@ -70,7 +70,7 @@ class DecisionPages {
 
     @GetMapping("/decisions")
     String list(
-            @ModelAttribute AskedDecisions asked,
+            @ModelAttribute DecisionQuery asked,
             @RequestParam(required = false) @Nullable String called,
             @RequestParam(required = false) @Nullable String after,
             Model model) {
@@ -108,7 +108,7 @@ class DecisionPages {
     @ExpensiveExport
     void export(
             @RequestParam(defaultValue = "csv") String format,
-            @ModelAttribute AskedDecisions asked,
+            @ModelAttribute DecisionQuery asked,
             HttpServletResponse response)
             throws IOException {
         export.write(format, asked, response);

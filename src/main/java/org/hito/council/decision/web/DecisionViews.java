@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.command.ApiView;
 import org.hito.command.Commands;
-import org.hito.council.decision.ChosenOf;
+import org.hito.council.decision.ElectionWinners;
 import org.hito.council.decision.Decision;
 import org.hito.council.decision.DecisionContext;
 import org.hito.council.decision.DecisionRegister;
@@ -27,7 +27,7 @@ import org.springframework.stereotype.Component;
 class DecisionViews implements ApiView<ReviewDecision.Reviewed, DecisionView> {
 
     private final ReviewDecision review;
-    private final ChosenOf chosenOf;
+    private final ElectionWinners electionWinners;
     private final People people;
     private final CommunityCalendar calendar;
     private final DecisionWarnings warnings;
@@ -36,7 +36,7 @@ class DecisionViews implements ApiView<ReviewDecision.Reviewed, DecisionView> {
 
     DecisionViews(
             ReviewDecision review,
-            ChosenOf chosenOf,
+            ElectionWinners electionWinners,
             People people,
             CommunityCalendar calendar,
             DecisionWarnings warnings,
@@ -44,7 +44,7 @@ class DecisionViews implements ApiView<ReviewDecision.Reviewed, DecisionView> {
             Commands commands) {
         this.warnings = warnings;
         this.review = review;
-        this.chosenOf = chosenOf;
+        this.electionWinners = electionWinners;
         this.people = people;
         this.calendar = calendar;
         this.register = register;
@@ -57,7 +57,7 @@ class DecisionViews implements ApiView<ReviewDecision.Reviewed, DecisionView> {
 
     List<DecisionView> of(Collection<Decision> decisions) {
         Map<UUID, PersonView> names = names(decisions);
-        Map<UUID, List<String>> chosen = chosenOf.all(decisions);
+        Map<UUID, List<String>> chosen = electionWinners.all(decisions);
         Map<UUID, String> warned = warnings.of(decisions);
         Reviewer reader = review.reviewer(decisions);
         return decisions.stream()

@@ -3,7 +3,7 @@ package org.hito.council.decision.web;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.council.decision.MemberRecord;
+import org.hito.council.decision.VotingRecord;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.jspecify.annotations.Nullable;
@@ -19,13 +19,13 @@ class MemberViews {
         this.people = people;
     }
 
-    List<MemberView> of(List<MemberRecord> records) {
+    List<MemberView> of(List<VotingRecord> records) {
         Map<UUID, PersonView> known =
-                people.all(records.stream().map(MemberRecord::person).toList());
+                people.all(records.stream().map(VotingRecord::person).toList());
         return records.stream().map(it -> view(it, known.get(it.person()))).toList();
     }
 
-    private static MemberView view(MemberRecord it, @Nullable PersonView person) {
+    private static MemberView view(VotingRecord it, @Nullable PersonView person) {
         return new MemberView(
                 person == null ? "" : person.username(),
                 person == null ? "" : person.displayName(),

@@ -2,8 +2,8 @@ package org.hito.council.minutes.process;
 
 import java.util.Map;
 import java.util.UUID;
-import org.hito.council.minutes.AgreedTask;
-import org.hito.council.minutes.ReportAgreedTask;
+import org.hito.council.minutes.ActionItem;
+import org.hito.council.minutes.ReportActionItem;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.workflow.task.FormHandler;
@@ -16,11 +16,11 @@ import tools.jackson.databind.json.JsonMapper;
 @Component
 class ReportAgreedTaskHandler implements FormHandler<ReportAgreedTaskForm> {
 
-    private final ReportAgreedTask report;
+    private final ReportActionItem report;
     private final People people;
     private final JsonMapper json;
 
-    ReportAgreedTaskHandler(ReportAgreedTask report, People people, JsonMapper json) {
+    ReportAgreedTaskHandler(ReportActionItem report, People people, JsonMapper json) {
         this.report = report;
         this.people = people;
         this.json = json;
@@ -28,7 +28,7 @@ class ReportAgreedTaskHandler implements FormHandler<ReportAgreedTaskForm> {
 
     @Override
     public FormPrefill prefill(TaskFacts task) {
-        AgreedTask agreed = report.ofTask(UUID.fromString(task.businessKey()));
+        ActionItem agreed = report.ofTask(UUID.fromString(task.businessKey()));
         UUID person = agreed.what().person();
         String who = person == null
                 ? agreed.what().name()

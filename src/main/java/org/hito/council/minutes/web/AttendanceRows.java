@@ -14,7 +14,7 @@ import org.hito.council.session.AttendanceChoice;
 import org.hito.council.session.AttendanceMode;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionSeat;
-import org.hito.council.session.Stay;
+import org.hito.council.session.AttendancePeriod;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.platform.CommunityCalendar;
@@ -54,13 +54,13 @@ class AttendanceRows {
         List<SessionSeat> seats = session.seats();
         Map<UUID, PersonView> names = people.all(seats.stream()
                 .flatMap(it -> Stream.concat(
-                        Stream.ofNullable(it.holder()), it.sat().stream().map(Stay::person)))
+                        Stream.ofNullable(it.holder()), it.attendancePeriods().stream().map(AttendancePeriod::person)))
                 .collect(Collectors.toSet()));
         return seats.stream().flatMap(it -> rows(session, it, names)).toList();
     }
 
     private Stream<Row> rows(Session session, SessionSeat seat, Map<UUID, PersonView> names) {
-        List<Stay> stays = seat.sat();
+        List<AttendancePeriod> stays = seat.attendancePeriods();
         boolean substitute =
                 seat.substitute() != null || stays.stream().anyMatch(it -> it.mode() == AttendanceMode.SUBSTITUTE);
         List<AttendanceChoice> modes = Stream.of(AttendanceChoice.values())
@@ -80,17 +80,17 @@ class AttendanceRows {
                             List.of()));
         }
         return IntStream.range(0, stays.size()).mapToObj(i -> {
-            Stay stay = stays.get(i);
+            AttendancePeriod attendancePeriod = stays.get(i);
             return new Row(
                     seat.seat(),
                     i + 1,
-                    name(stay.person(), names),
+                    name(attendancePeriod.person(), names),
                     seat.institution(),
                     modes,
-                    stay.choice(),
-                    time(stay.from()),
-                    time(stay.until()),
-                    replacements(session, stay.person(), names));
+                    attendancePeriod.choice(),
+                    time(attendancePeriod.from()),
+                    time(attendancePeriod.until()),
+                    replacements(session, attendancePeriod.person(), names));
         });
     }
 
@@ -99,8 +99,8 @@ class AttendanceRows {
             return List.of();
         }
         return session.seats().stream()
-                .flatMap(it -> it.sat().stream())
-                .map(Stay::person)
+                .flatMap(it -> it.attendancePeriods().stream())
+                .map(AttendancePeriod::person)
                 .distinct()
                 .filter(it -> !it.equals(person))
                 .flatMap(it -> Stream.ofNullable(names.get(it)))

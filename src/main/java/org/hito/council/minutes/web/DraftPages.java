@@ -9,9 +9,9 @@ import org.hito.command.Target;
 import org.hito.council.minutes.CommentOnDraft;
 import org.hito.council.minutes.Minutes;
 import org.hito.council.minutes.MinutesList;
-import org.hito.council.minutes.SentComment;
+import org.hito.council.minutes.DraftCommentRequest;
 import org.hito.council.session.Session;
-import org.hito.council.session.SessionRecords;
+import org.hito.council.session.SessionReader;
 import org.hito.form.FormInvalid;
 import org.hito.platform.AfterRequest;
 import org.hito.platform.BadInput;
@@ -39,7 +39,7 @@ class DraftPages {
     private final Commands commands;
     private final MessageSource messages;
     private final AttendanceRows attendance;
-    private final SessionRecords sessions;
+    private final SessionReader sessions;
 
     DraftPages(
             MinutesList list,
@@ -47,7 +47,7 @@ class DraftPages {
             Commands commands,
             MessageSource messages,
             AttendanceRows attendance,
-            SessionRecords sessions) {
+            SessionReader sessions) {
         this.list = list;
         this.views = views;
         this.commands = commands;
@@ -83,7 +83,7 @@ class DraftPages {
         Redirect back = new Redirect("/minutes/" + minutes + "/draft#point-" + number, Map.of());
         String error;
         try {
-            commands.run(CommentOnDraft.class, Target.of(minutes).with("number", number), new SentComment(text, null));
+            commands.run(CommentOnDraft.class, Target.of(minutes).with("number", number), new DraftCommentRequest(text, null));
             return back.notice("council.draft.commented").send(flash);
         } catch (FormInvalid invalid) {
             error = invalid.errors().get(0).message();

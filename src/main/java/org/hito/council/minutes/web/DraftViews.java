@@ -8,18 +8,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.command.ApiView;
 import org.hito.command.Commands;
-import org.hito.council.minutes.AgreeTasks;
-import org.hito.council.minutes.Agreed;
-import org.hito.council.minutes.AgreedTask;
+import org.hito.council.minutes.SyncActionItems;
+import org.hito.council.minutes.ActionItemDetails;
+import org.hito.council.minutes.ActionItem;
 import org.hito.council.minutes.DraftComment;
-import org.hito.council.minutes.DraftDesk;
+import org.hito.council.minutes.MinutesDraftService;
 import org.hito.council.minutes.DraftId;
 import org.hito.council.minutes.DraftPoint;
 import org.hito.council.minutes.Minutes;
 import org.hito.council.minutes.MinutesContext;
 import org.hito.council.minutes.MinutesList;
 import org.hito.council.minutes.PointComments;
-import org.hito.council.minutes.Sharing;
+import org.hito.council.minutes.CommentPeriod;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.platform.CommunityCalendar;
@@ -32,8 +32,8 @@ import org.springframework.stereotype.Component;
 class DraftViews implements ApiView<DraftId, DraftView>, PointComments {
 
     private final MinutesList list;
-    private final DraftDesk desk;
-    private final AgreeTasks agree;
+    private final MinutesDraftService desk;
+    private final SyncActionItems agree;
     private final People people;
     private final CommunityCalendar calendar;
     private final MinutesContext.Loader contexts;
@@ -41,8 +41,8 @@ class DraftViews implements ApiView<DraftId, DraftView>, PointComments {
 
     DraftViews(
             MinutesList list,
-            DraftDesk desk,
-            AgreeTasks agree,
+            MinutesDraftService desk,
+            SyncActionItems agree,
             People people,
             CommunityCalendar calendar,
             MinutesContext.Loader contexts,
@@ -65,7 +65,7 @@ class DraftViews implements ApiView<DraftId, DraftView>, PointComments {
         Minutes minutes = list.visible(id);
         List<DraftPoint> points = desk.points(minutes);
         List<DraftComment> comments = desk.comments(id);
-        List<AgreedTask> tasks = agree.of(id);
+        List<ActionItem> tasks = agree.of(id);
         Map<UUID, PersonView> names = people.all(Stream.concat(
                         points.stream()
                                 .map(DraftPoint::wording)
@@ -79,8 +79,8 @@ class DraftViews implements ApiView<DraftId, DraftView>, PointComments {
                 id,
                 minutes.number(),
                 minutes.digest(),
-                desk.sharing(minutes).map(Sharing::until).orElse(null),
-                desk.open(minutes),
+                desk.sharing(minutes).map(CommentPeriod::until).orElse(null),
+                desk.acceptsComments(minutes),
                 points.stream().map(it -> point(it, comments, tasks, names)).toList(),
                 commands.may(contexts.of(minutes)));
     }
@@ -98,13 +98,13 @@ class DraftViews implements ApiView<DraftId, DraftView>, PointComments {
     }
 
     private DraftView.WordedPointView point(
-            DraftPoint it, List<DraftComment> comments, List<AgreedTask> tasks, Map<UUID, PersonView> names) {
+            DraftPoint it, List<DraftComment> comments, List<ActionItem> tasks, Map<UUID, PersonView> names) {
         DraftPoint.Wording wording = it.wording();
         return new DraftView.WordedPointView(
                 it.id(),
                 it.number(),
                 it.place(),
-                desk.called(it, LocaleContextHolder.getLocale()),
+                desk.localisedTitle(it, LocaleContextHolder.getLocale()),
                 wording == null || wording.discussed().isEmpty() ? null : wording.discussed(),
                 wording == null ? List.of() : wording.recommendations().lines().toList(),
                 wording == null ? null : wording(wording, names.get(wording.by())),
@@ -116,10 +116,10 @@ class DraftViews implements ApiView<DraftId, DraftView>, PointComments {
                         .filter(comment -> comment.point().equals(it.id()))
                         .map(comment -> comment(comment, it, names.get(comment.by())))
                         .toList(),
-                desk.recorded(it, LocaleContextHolder.getLocale().getLanguage()));
+                desk.generatedParts(it, LocaleContextHolder.getLocale().getLanguage()));
     }
 
-    private static DraftView.AgreedView task(Agreed it, Map<UUID, PersonView> names) {
+    private static DraftView.AgreedView task(ActionItemDetails it, Map<UUID, PersonView> names) {
         PersonView person = it.person() == null ? null : names.get(it.person());
         return new DraftView.AgreedView(
                 it.text(),

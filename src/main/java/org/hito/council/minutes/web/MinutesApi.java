@@ -8,7 +8,7 @@ import org.hito.council.minutes.Minutes;
 import org.hito.council.minutes.MinutesExtracts;
 import org.hito.council.minutes.MinutesFile;
 import org.hito.council.minutes.MinutesList;
-import org.hito.council.minutes.MinutesPaper;
+import org.hito.council.minutes.MinutesPdf;
 import org.hito.council.minutes.MinutesStatus;
 import org.hito.council.minutes.WrittenVotes;
 import org.hito.platform.Ids;
@@ -30,11 +30,11 @@ class MinutesApi {
 
     private final MinutesList list;
     private final MinutesViews views;
-    private final MinutesPaper paper;
+    private final MinutesPdf paper;
     private final MinutesExtracts extracts;
     private final WrittenVotes votes;
 
-    MinutesApi(MinutesList list, MinutesViews views, MinutesPaper paper, MinutesExtracts extracts, WrittenVotes votes) {
+    MinutesApi(MinutesList list, MinutesViews views, MinutesPdf paper, MinutesExtracts extracts, WrittenVotes votes) {
         this.list = list;
         this.views = views;
         this.paper = paper;

@@ -3,12 +3,12 @@ package org.hito.council.minutes.web;
 import java.util.UUID;
 import org.hito.command.Commands;
 import org.hito.command.Target;
-import org.hito.council.minutes.DraftDesk;
+import org.hito.council.minutes.MinutesDraftService;
 import org.hito.council.minutes.Minutes;
 import org.hito.council.minutes.MinutesList;
-import org.hito.council.minutes.MinutesPaper;
+import org.hito.council.minutes.MinutesPdf;
 import org.hito.council.minutes.MinutesStatus;
-import org.hito.council.minutes.SentSignature;
+import org.hito.council.minutes.MinutesSignatureRequest;
 import org.hito.council.minutes.SignMinutes;
 import org.hito.council.minutes.WrittenVotes;
 import org.hito.council.minutes.web.MinutesView.LineView;
@@ -41,11 +41,11 @@ class MinutesPages {
 
     private final MinutesList list;
     private final MinutesViews views;
-    private final MinutesPaper paper;
+    private final MinutesPdf paper;
     private final DemoProfile demo;
     private final WrittenVotes votes;
     private final Commands commands;
-    private final DraftDesk draft;
+    private final MinutesDraftService draft;
     private final IdentityChecks checks;
     private final FreshPassword freshPassword;
     private final Lists lists;
@@ -53,11 +53,11 @@ class MinutesPages {
     MinutesPages(
             MinutesList list,
             MinutesViews views,
-            MinutesPaper paper,
+            MinutesPdf paper,
             DemoProfile demo,
             WrittenVotes votes,
             Commands commands,
-            DraftDesk draft,
+            MinutesDraftService draft,
             IdentityChecks checks,
             FreshPassword freshPassword,
             Lists lists) {
@@ -109,7 +109,7 @@ class MinutesPages {
             model.addAttribute("identityOffers", checks.offers());
             model.addAttribute("hasPassword", freshPassword.exists());
         }
-        model.addAttribute("closing", paper.closing(minutes, LocaleContextHolder.getLocale()));
+        model.addAttribute("closing", paper.signatureBlock(minutes, LocaleContextHolder.getLocale()));
         model.addAttribute("commentsUntil", draft.commentsUntil(minutes).orElse(null));
         model.addAttribute("demo", demo.on());
         return "council/minutes";
@@ -123,7 +123,7 @@ class MinutesPages {
             RedirectAttributes flash) {
         UUID minutes = Ids.of(id);
         try {
-            commands.run(SignMinutes.class, Target.of(minutes), new SentSignature(password, statement, null));
+            commands.run(SignMinutes.class, Target.of(minutes), new MinutesSignatureRequest(password, statement, null));
             flash.addFlashAttribute("notice", "council.minutes.signed-notice");
             return "redirect:" + page(minutes);
         } catch (FieldsRefused refused) {

@@ -4,7 +4,7 @@ import org.hito.council.minutes.Minutes;
 import org.hito.council.minutes.MinutesExtracts;
 import org.hito.council.minutes.MinutesFile;
 import org.hito.council.minutes.MinutesList;
-import org.hito.council.minutes.MinutesPaper;
+import org.hito.council.minutes.MinutesPdf;
 import org.hito.platform.Ids;
 import org.hito.platform.past.TodayOnly;
 import org.springframework.http.ResponseEntity;
@@ -19,10 +19,10 @@ import org.springframework.web.bind.annotation.RequestMapping;
 class MinutesPdfPages {
 
     private final MinutesList list;
-    private final MinutesPaper paper;
+    private final MinutesPdf paper;
     private final MinutesExtracts extracts;
 
-    MinutesPdfPages(MinutesList list, MinutesPaper paper, MinutesExtracts extracts) {
+    MinutesPdfPages(MinutesList list, MinutesPdf paper, MinutesExtracts extracts) {
         this.list = list;
         this.paper = paper;
         this.extracts = extracts;

@@ -13,7 +13,7 @@ import org.hito.council.minutes.Minutes;
 import org.hito.council.minutes.MinutesContext;
 import org.hito.council.minutes.MinutesId;
 import org.hito.council.minutes.MinutesList;
-import org.hito.council.minutes.MinutesPaper;
+import org.hito.council.minutes.MinutesPdf;
 import org.hito.council.minutes.VotingLogAccess;
 import org.hito.council.minutes.WrittenVotes;
 import org.hito.council.round.Round;
@@ -28,7 +28,7 @@ import org.springframework.stereotype.Component;
 @Component
 public class MinutesViews {
 
-    private final MinutesPaper paper;
+    private final MinutesPdf paper;
     private final WrittenVotes votes;
     private final People people;
     private final CommunityCalendar calendar;
@@ -37,7 +37,7 @@ public class MinutesViews {
     private final VotingLogAccess logs;
 
     MinutesViews(
-            MinutesPaper paper,
+            MinutesPdf paper,
             WrittenVotes votes,
             People people,
             CommunityCalendar calendar,

@@ -61,7 +61,7 @@ class BodyDecisionsSection {
                 conditionViews.of(conditions
                         .page(new ConditionList.Filter(null, body, true), null, CONDITIONS)
                         .items()));
-        model.addAttribute("opinions", opinions.before(body, opinionsAfter, OPINIONS));
+        model.addAttribute("opinions", opinions.ofBody(body, opinionsAfter, OPINIONS));
         model.addAttribute(
                 "recommended", recommendations.of(bodies.get(body), recommendationsAfter, RECOMMENDED_POINTS));
     }

@@ -16,7 +16,7 @@ import org.hito.council.body.SeatContext;
 import org.hito.council.body.Sector;
 import org.hito.council.body.web.BodyView;
 import org.hito.council.body.web.BodyViews;
-import org.hito.council.decision.MemberRecords;
+import org.hito.council.decision.VotingRecordQuery;
 import org.hito.council.rule.BallotsShown;
 import org.hito.council.rule.QuorumBy;
 import org.hito.council.rule.ThresholdBase;
@@ -38,7 +38,7 @@ class BodyPages {
 
     private final Bodies bodies;
     private final BodyViews views;
-    private final MemberRecords members;
+    private final VotingRecordQuery members;
     private final People people;
     private final Commands commands;
     private final CommunityCalendar calendar;
@@ -49,7 +49,7 @@ class BodyPages {
     BodyPages(
             Bodies bodies,
             BodyViews views,
-            MemberRecords members,
+            VotingRecordQuery members,
             People people,
             Commands commands,
             CommunityCalendar calendar,
@@ -86,7 +86,7 @@ class BodyPages {
         model.addAttribute("thresholdBases", ThresholdBase.values());
         model.addAttribute("ballotsShown", BallotsShown.values());
         model.addAttribute("packs", views.packs());
-        model.addAttribute("keeper", keeper());
+        model.addAttribute("keeper", mayAddBody());
         model.addAttribute(
                 "substitutable",
                 bodies.seats(body).stream()
@@ -94,10 +94,10 @@ class BodyPages {
                                 GiveSubstitute.class, new SeatContext(it, bodies.get(body), calendar.today())))
                         .map(Seat::id)
                         .toList());
-        model.addAttribute("able", able());
-        model.addAttribute("served", keeper() ? served.of(body) : List.of());
+        model.addAttribute("able", eligibleMembers());
+        model.addAttribute("served", mayAddBody() ? served.of(body) : List.of());
         model.addAttribute("freeFirms", views.freeFirms(bodies.get(body)));
-        model.addAttribute("membersOpen", members.open(body));
+        model.addAttribute("membersOpen", members.mayRead(body));
         model.addAttribute("advisory", bodies.get(body).advisory());
         model.addAttribute("posts", FirmPost.values());
         model.addAttribute("positions", Position.values());
@@ -106,13 +106,13 @@ class BodyPages {
     }
 
     /** Returns the people who may hold a seat. */
-    private List<PersonView> able() {
+    private List<PersonView> eligibleMembers() {
         return people.enabled().stream()
                 .filter(it -> !it.oversees())
                 .toList();
     }
 
-    private boolean keeper() {
+    private boolean mayAddBody() {
         return commands.permits(AddBody.class, None.NONE);
     }
 }

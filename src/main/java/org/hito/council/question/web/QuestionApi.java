@@ -24,7 +24,7 @@ class QuestionApi {
     @Operation(
             summary = "List the members' questions about the item of a round",
             description = "Covers all rounds on the item, oldest first. The list is empty for a recused member.")
-    List<QuestionsOfItem.Asked> questions(@PathVariable String id) {
+    List<QuestionsOfItem.AskedQuestion> questions(@PathVariable String id) {
         return questions.of(Ids.of(id));
     }
 }

@@ -3,7 +3,7 @@ package org.hito.council.round.process;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.hito.council.round.CastBallot.Said;
+import org.hito.council.round.CastBallot.BallotContent;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,8 +16,8 @@ public record ChooseAmongForm(@Nullable Integer places, @Nullable String option,
     /** The option value of a blank vote. */
     public static final String BLANK = "0";
 
-    public Said said() {
-        return Said.choosing(marked().stream()
+    public BallotContent said() {
+        return BallotContent.choosing(marked().stream()
                 .filter(it -> !it.equals(BLANK))
                 .map(Integer::valueOf)
                 .toList());

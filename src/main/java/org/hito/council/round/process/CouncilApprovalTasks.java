@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.hito.council.round.RoundOfItem;
+import org.hito.council.round.LatestRoundQueries;
 import org.hito.workflow.task.TaskScope;
 import org.hito.workflow.task.TaskScopes;
 import org.hito.workflow.task.TaskSubjects;
@@ -19,9 +19,9 @@ import org.springframework.stereotype.Component;
 @Component
 class CouncilApprovalTasks implements TaskScopes, TaskSubjects {
 
-    private final RoundOfItem rounds;
+    private final LatestRoundQueries rounds;
 
-    CouncilApprovalTasks(RoundOfItem rounds) {
+    CouncilApprovalTasks(LatestRoundQueries rounds) {
         this.rounds = rounds;
     }
 
@@ -32,14 +32,14 @@ class CouncilApprovalTasks implements TaskScopes, TaskSubjects {
 
     @Override
     public TaskScope scope(String process, String businessKey) {
-        RoundOfItem.Belonging belonging = rounds.belonging(UUID.fromString(businessKey));
-        UUID initiative = belonging.initiative();
+        LatestRoundQueries.RoundScope roundScope = rounds.scope(UUID.fromString(businessKey));
+        UUID initiative = roundScope.initiative();
         Map<String, UUID> holders = new HashMap<>();
-        holders.put("chair", belonging.body());
+        holders.put("chair", roundScope.body());
         if (initiative != null) {
             holders.put("secretary", initiative);
         }
-        return new TaskScope(initiative, belonging.project(), belonging.deadline(), holders, belonging.voters());
+        return new TaskScope(initiative, roundScope.project(), roundScope.deadline(), holders, roundScope.voters());
     }
 
     /** The matter's title, because the same task votes on milestones, projects, conditions and strategic matters. */

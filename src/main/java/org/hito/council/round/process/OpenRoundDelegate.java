@@ -6,7 +6,7 @@ import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.camunda.bpm.engine.variable.Variables;
 import org.hito.council.round.OpenRound;
-import org.hito.council.round.RoundOfItem;
+import org.hito.council.round.LatestRoundQueries;
 import org.springframework.stereotype.Component;
 
 /** Opens a round and hands its voting seats to the multi-instance task, without storing them as a variable. */
@@ -14,9 +14,9 @@ import org.springframework.stereotype.Component;
 class OpenRoundDelegate implements JavaDelegate {
 
     private final OpenRound openRound;
-    private final RoundOfItem rounds;
+    private final LatestRoundQueries rounds;
 
-    OpenRoundDelegate(OpenRound openRound, RoundOfItem rounds) {
+    OpenRoundDelegate(OpenRound openRound, LatestRoundQueries rounds) {
         this.openRound = openRound;
         this.rounds = rounds;
     }

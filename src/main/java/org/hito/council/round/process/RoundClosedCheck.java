@@ -2,7 +2,7 @@ package org.hito.council.round.process;
 
 import java.util.UUID;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
-import org.hito.council.round.RoundOfItem;
+import org.hito.council.round.LatestRoundQueries;
 import org.hito.workflow.engine.ModelBean;
 import org.springframework.stereotype.Component;
 
@@ -10,9 +10,9 @@ import org.springframework.stereotype.Component;
 @Component("roundClosed")
 public class RoundClosedCheck implements ModelBean {
 
-    private final RoundOfItem rounds;
+    private final LatestRoundQueries rounds;
 
-    RoundClosedCheck(RoundOfItem rounds) {
+    RoundClosedCheck(LatestRoundQueries rounds) {
         this.rounds = rounds;
     }
 

@@ -3,7 +3,7 @@ package org.hito.council.round.process;
 import java.util.Date;
 import java.util.UUID;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
-import org.hito.council.round.RoundOfItem;
+import org.hito.council.round.LatestRoundQueries;
 import org.hito.workflow.engine.ModelBean;
 import org.springframework.stereotype.Component;
 
@@ -11,9 +11,9 @@ import org.springframework.stereotype.Component;
 @Component("roundDeadline")
 public class RoundDeadline implements ModelBean {
 
-    private final RoundOfItem rounds;
+    private final LatestRoundQueries rounds;
 
-    RoundDeadline(RoundOfItem rounds) {
+    RoundDeadline(LatestRoundQueries rounds) {
         this.rounds = rounds;
     }
 

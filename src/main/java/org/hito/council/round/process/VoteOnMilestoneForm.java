@@ -2,7 +2,7 @@ package org.hito.council.round.process;
 
 import java.time.LocalDate;
 import java.util.List;
-import org.hito.council.round.CastBallot.Said;
+import org.hito.council.round.CastBallot.BallotContent;
 import org.hito.council.round.Condition;
 import org.hito.council.rule.Vote;
 import org.jspecify.annotations.Nullable;
@@ -12,10 +12,10 @@ public record VoteOnMilestoneForm(Vote vote, @Nullable String grounds, @Nullable
 
     public record Row(String text, LocalDate due) {}
 
-    public Said said() {
+    public BallotContent said() {
         String reasons = grounds == null || grounds.isBlank() ? null : grounds.strip();
         List<Row> rows = conditions == null ? List.of() : conditions;
-        return new Said(
+        return new BallotContent(
                 vote,
                 reasons,
                 rows.stream()

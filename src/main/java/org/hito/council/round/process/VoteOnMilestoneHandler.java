@@ -8,8 +8,8 @@ import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.council.item.AnswersInWords;
-import org.hito.council.item.PlainAnswers;
+import org.hito.council.item.VoteExplanations;
+import org.hito.council.item.AllowedVotes;
 import org.hito.council.round.CastBallot;
 import org.hito.council.rule.Vote;
 import org.hito.form.FieldError;
@@ -29,15 +29,15 @@ public class VoteOnMilestoneHandler implements FormHandler<VoteOnMilestoneForm> 
     public static final String FORM = "vote-on-milestone";
 
     private final CastBallot castBallot;
-    private final PlainAnswers answers;
-    private final List<AnswersInWords> words;
+    private final AllowedVotes answers;
+    private final List<VoteExplanations> words;
     private final CommunityCalendar calendar;
     private final MessageSource texts;
 
     VoteOnMilestoneHandler(
             CastBallot castBallot,
-            PlainAnswers answers,
-            List<AnswersInWords> words,
+            AllowedVotes answers,
+            List<VoteExplanations> words,
             CommunityCalendar calendar,
             MessageSource texts) {
         this.castBallot = castBallot;
@@ -100,16 +100,16 @@ public class VoteOnMilestoneHandler implements FormHandler<VoteOnMilestoneForm> 
      * are optional in a secret ballot, where typing them would show who does not approve.
      */
     public List<FieldError> check(VoteOnMilestoneForm form, BooleanSupplier secret) {
-        CastBallot.Said said = form.said();
+        CastBallot.BallotContent ballotContent = form.said();
         List<FieldError> errors = new ArrayList<>();
-        if (said.vote().needsGrounds() && said.grounds() == null && !secret.getAsBoolean()) {
+        if (ballotContent.vote().needsGrounds() && ballotContent.grounds() == null && !secret.getAsBoolean()) {
             errors.add(FieldError.of("grounds", "required"));
         }
-        if (said.vote() == Vote.APPROVE_WITH_CONDITIONS && said.conditions().isEmpty()) {
+        if (ballotContent.vote() == Vote.APPROVE_WITH_CONDITIONS && ballotContent.conditions().isEmpty()) {
             errors.add(FieldError.of("conditions", "required"));
         }
-        for (int i = 0; i < said.conditions().size(); i++) {
-            if (calendar.past(said.conditions().get(i).due())) {
+        for (int i = 0; i < ballotContent.conditions().size(); i++) {
+            if (calendar.past(ballotContent.conditions().get(i).due())) {
                 errors.add(FieldError.notBefore("conditions[" + i + "].due", calendar.today()));
             }
         }

@@ -2,7 +2,7 @@ package org.hito.council.round.web;
 
 import io.swagger.v3.oas.annotations.Operation;
 import java.util.List;
-import org.hito.council.item.Paper;
+import org.hito.council.item.ItemDocument;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundAccess;
 import org.hito.council.round.RoundList;
@@ -56,9 +56,9 @@ class RoundApi {
     @Operation(
             summary = "Read the material that members review before they vote",
             description = "A recused member gets 403.")
-    List<Paper> papers(@PathVariable String id) {
+    List<ItemDocument> papers(@PathVariable String id) {
         Round round = access.visible(Ids.of(id));
-        access.papersMustBeOpen(round.item().id());
+        access.requireDocumentAccess(round.item().id());
         return round.item().papers();
     }
 }

@@ -2,7 +2,7 @@ package org.hito.council.round.web;
 
 import java.util.List;
 import org.hito.council.item.ItemTitles;
-import org.hito.council.round.AtSession;
+import org.hito.council.round.SessionLookup;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundAccess;
 import org.hito.council.round.RoundList;
@@ -16,10 +16,10 @@ public class RoundPageModel {
     private final RoundAccess access;
     private final RoundList list;
     private final RoundViews views;
-    private final AtSession sessions;
+    private final SessionLookup sessions;
     private final ItemTitles titles;
 
-    RoundPageModel(RoundAccess access, RoundList list, RoundViews views, AtSession sessions, ItemTitles titles) {
+    RoundPageModel(RoundAccess access, RoundList list, RoundViews views, SessionLookup sessions, ItemTitles titles) {
         this.access = access;
         this.list = list;
         this.views = views;

@@ -36,7 +36,7 @@ class RoundPages {
 
     private final RoundAccess access;
     private final RoundViews views;
-    private final BallotBox ballots;
+    private final BallotForms ballots;
     private final MessageSource messages;
     private final Commands commands;
     private final RoundPageModel pageModel;
@@ -45,7 +45,7 @@ class RoundPages {
     RoundPages(
             RoundAccess access,
             RoundViews views,
-            BallotBox ballots,
+            BallotForms ballots,
             MessageSource messages,
             Commands commands,
             RoundPageModel pageModel,
@@ -70,7 +70,7 @@ class RoundPages {
             model.addAttribute(
                     "form",
                     FormView.of(
-                            ballots.paper(asked).schema(),
+                            ballots.ballotForm(asked).schema(),
                             ballots.data(asked, seat == null ? null : seat.ballot()),
                             List.of(),
                             messages,
@@ -100,17 +100,17 @@ class RoundPages {
         Round round = access.visible(Ids.of(id));
         TypedForm typed = typed(round, params);
         if (typed.isEdit()) {
-            return again(round, model, typed, List.of(), locale);
+            return renderForm(round, model, typed, List.of(), locale);
         }
         try {
             commands.run(SubmitBallot.class, Target.of(round.id()), new FormDataRequest(typed.data(), null));
         } catch (FormInvalid invalid) {
             response.setStatus(invalid.status().value());
-            return again(round, model, typed, invalid.fieldErrors(), locale);
+            return renderForm(round, model, typed, invalid.fieldErrors(), locale);
         } catch (ModelFailure failure) {
             response.setStatus(failure.status().value());
             model.addAttribute("notice", failure.messageKey()).addAttribute("noticeTone", "bad");
-            return again(access.visible(round.id()), model, typed, List.of(), locale);
+            return renderForm(access.visible(round.id()), model, typed, List.of(), locale);
         } catch (StateMoved moved) {
             Round now = access.visible(round.id());
             if (now.open()) {
@@ -118,14 +118,14 @@ class RoundPages {
             }
             AfterRequest.told(moved);
             response.setStatus(moved.status().value());
-            return late(now, model, typed);
+            return renderTooLate(now, model, typed);
         }
         flash.addFlashAttribute("notice", "council.round.voted");
         return "redirect:" + page(round);
     }
 
     /** The vote ended in the meantime: shows the result together with the text that the user had typed. */
-    private String late(Round round, Model model, TypedForm typed) {
+    private String renderTooLate(Round round, Model model, TypedForm typed) {
         pageModel.fill(round, model);
         model.addAttribute("late", typed.data().path("grounds").asString("").strip());
         return "council/round";
@@ -137,19 +137,19 @@ class RoundPages {
     String fields(
             @PathVariable String id, @RequestParam MultiValueMap<String, String> params, Model model, Locale locale) {
         Round round = access.visible(Ids.of(id));
-        again(round, model, typed(round, params), List.of(), locale);
+        renderForm(round, model, typed(round, params), List.of(), locale);
         return "form/fields :: fields(form=${form})";
     }
 
-    private String again(Round round, Model model, TypedForm typed, List<FieldError> errors, Locale locale) {
+    private String renderForm(Round round, Model model, TypedForm typed, List<FieldError> errors, Locale locale) {
         pageModel.fill(round, model);
         model.addAttribute("form", typed.again(errors, messages, locale));
         return "council/round";
     }
 
     private TypedForm typed(Round round, MultiValueMap<String, String> params) {
-        BallotBox.Paper paper = ballots.paper(round);
-        return TypedForm.of(paper.schema(), paper.initial(), params);
+        BallotForms.BallotForm ballotForm = ballots.ballotForm(round);
+        return TypedForm.of(ballotForm.schema(), ballotForm.initial(), params);
     }
 
     private static String page(Round round) {

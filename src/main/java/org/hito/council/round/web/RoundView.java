@@ -12,16 +12,16 @@ import org.hito.council.body.Sector;
 import org.hito.council.item.FrozenText;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.LapseConsequence;
-import org.hito.council.item.Paper;
-import org.hito.council.item.Successions;
+import org.hito.council.item.ItemDocument;
+import org.hito.council.item.SupersededDecisions;
 import org.hito.council.round.Ballot.Way;
 import org.hito.council.round.Condition;
 import org.hito.council.round.EndedBy;
 import org.hito.council.round.RecusalKind;
 import org.hito.council.round.RoundStatus;
-import org.hito.council.rule.ChosenBy;
+import org.hito.council.rule.WinningRule;
 import org.hito.council.rule.Outcome;
-import org.hito.council.rule.Tie;
+import org.hito.council.rule.TieBreak;
 import org.hito.council.rule.Vote;
 import org.hito.initiative.Phase;
 import org.hito.platform.PastMoment;
@@ -56,7 +56,7 @@ public record RoundView(
         int number,
         RoundStatus status,
         @Nullable String text,
-        List<Paper> papers,
+        List<ItemDocument> papers,
         boolean papersClosed,
         List<SeatView> roll,
         String rule,
@@ -98,8 +98,8 @@ public record RoundView(
             @Nullable Phase phase,
             int submission,
             List<String> parties,
-            Successions.@Nullable Link supersedes,
-            Successions.@Nullable Link supersededBy) {
+            SupersededDecisions.@Nullable Link supersedes,
+            SupersededDecisions.@Nullable Link supersededBy) {
 
         /** What follows when a condition of its approval lapses. */
         public LapseConsequence lapse() {
@@ -204,7 +204,7 @@ public record RoundView(
      * @param chairFrom the winner's first day as chair of the body, or null
      */
     public record ChoiceView(
-            List<OptionView> options, int places, ChosenBy by, Tie tie, @Nullable LocalDate chairFrom) {}
+            List<OptionView> options, int places, WinningRule by, TieBreak tie, @Nullable LocalDate chairFrom) {}
 
     /**
      * @param votes null while the count is hidden

@@ -15,20 +15,20 @@ import org.hito.command.Commands;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
 import org.hito.council.item.Item;
-import org.hito.council.round.AtSession;
-import org.hito.council.round.CastBallot.Said;
+import org.hito.council.round.SessionLookup;
+import org.hito.council.round.CastBallot.BallotContent;
 import org.hito.council.round.ClaimRecusal;
 import org.hito.council.round.RecusalClaim;
 import org.hito.council.round.RollSeat;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundContext;
-import org.hito.council.round.RoundStanding;
-import org.hito.council.round.RoundStandings;
+import org.hito.council.round.RoundPermissions;
+import org.hito.council.round.RoundContextLoader;
 import org.hito.council.round.RuleOnRecusal;
 import org.hito.council.round.VotesLeft;
 import org.hito.council.round.web.RoundView.SecretVoteView;
 import org.hito.council.rule.Choice;
-import org.hito.council.rule.Reason;
+import org.hito.council.rule.RuleMessage;
 import org.hito.council.rule.Tally;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
@@ -44,24 +44,24 @@ import org.springframework.stereotype.Component;
 @Component
 public class RoundViews implements ApiView<Round, RoundView> {
 
-    private final RoundStandings standings;
+    private final RoundContextLoader standings;
     private final Bodies bodies;
     private final Initiatives initiatives;
     private final People people;
     private final MessageSource texts;
-    private final AtSession atSession;
+    private final SessionLookup sessionLookup;
     private final WorkingDays days;
     private final CommunityCalendar calendar;
     private final ClaimRecusal claims;
     private final Commands commands;
 
     RoundViews(
-            RoundStandings standings,
+            RoundContextLoader standings,
             Bodies bodies,
             Initiatives initiatives,
             People people,
             MessageSource texts,
-            AtSession atSession,
+            SessionLookup sessionLookup,
             WorkingDays days,
             CommunityCalendar calendar,
             ClaimRecusal claims,
@@ -71,7 +71,7 @@ public class RoundViews implements ApiView<Round, RoundView> {
         this.initiatives = initiatives;
         this.people = people;
         this.texts = texts;
-        this.atSession = atSession;
+        this.sessionLookup = sessionLookup;
         this.days = days;
         this.calendar = calendar;
         this.claims = claims;
@@ -92,7 +92,7 @@ public class RoundViews implements ApiView<Round, RoundView> {
                 .flatMap(round -> round.roll().stream())
                 .flatMap(RollSeat::people)
                 .collect(Collectors.toSet()));
-        RoundStanding reader = standings.of(rounds);
+        RoundPermissions reader = standings.of(rounds);
         return rounds.stream()
                 .map(round -> view(round, about, known, holders, reader))
                 .toList();
@@ -104,8 +104,8 @@ public class RoundViews implements ApiView<Round, RoundView> {
     }
 
     /** Nothing can be decided any more where the quorum is out of reach. */
-    private List<Reason> possible(Round round, boolean sealed) {
-        Reason missing = VotesLeft.missing(round);
+    private List<RuleMessage> possible(Round round, boolean sealed) {
+        RuleMessage missing = VotesLeft.missing(round);
         return missing == null ? round.sentences(sealed) : List.of(missing);
     }
 
@@ -114,10 +114,10 @@ public class RoundViews implements ApiView<Round, RoundView> {
             Map<UUID, String> about,
             Map<UUID, Body> known,
             Map<UUID, PersonView> holders,
-            RoundStanding reader) {
+            RoundPermissions reader) {
         Item item = round.item();
         Round.End end = round.end();
-        List<String> rule = sentences(round.ruleInWords());
+        List<String> rule = sentences(round.ruleDescription());
         boolean papersClosed = reader.papersClosed(round);
         boolean sealed = reader.countIsSealed(round);
         RoundContext context = new RoundContext(round, reader);
@@ -189,7 +189,7 @@ public class RoundViews implements ApiView<Round, RoundView> {
 
     /** Reasons and conditions are hidden from a user with a conflict of interest, like the documents. */
     private static @Nullable List<SecretVoteView> secretVotes(Round round, boolean papersClosed) {
-        List<Said> votes = round.secretVotes();
+        List<BallotContent> votes = round.secretVotes();
         Choice choice = round.item().choice();
         return votes == null
                 ? null
@@ -221,12 +221,12 @@ public class RoundViews implements ApiView<Round, RoundView> {
 
     private @Nullable UUID session(Round round) {
         return round.call().inSession() || round.held()
-                ? atSession.of(round.id(), round.item().id()).orElse(null)
+                ? sessionLookup.of(round.id(), round.item().id()).orElse(null)
                 : null;
     }
 
-    private List<String> sentences(List<Reason> reasons) {
+    private List<String> sentences(List<RuleMessage> reasons) {
         Locale locale = LocaleContextHolder.getLocale();
-        return reasons.stream().map(reason -> reason.in(texts, locale)).toList();
+        return reasons.stream().map(ruleMessage -> ruleMessage.in(texts, locale)).toList();
     }
 }

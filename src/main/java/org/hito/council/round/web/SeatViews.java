@@ -9,7 +9,7 @@ import org.hito.council.round.RecusalClaim;
 import org.hito.council.round.RecusalKind;
 import org.hito.council.round.RollSeat;
 import org.hito.council.round.Round;
-import org.hito.council.round.RoundStanding;
+import org.hito.council.round.RoundPermissions;
 import org.hito.identity.PersonView;
 import org.hito.platform.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +29,7 @@ final class SeatViews {
     SeatViews(
             Round round,
             Map<UUID, PersonView> people,
-            RoundStanding reader,
+            RoundPermissions reader,
             Set<UUID> parts,
             CommunityCalendar calendar) {
         this.round = round;

@@ -27,10 +27,10 @@ import org.hito.platform.Permission;
 @ETagSource("/api/rounds/{id}")
 class SubmitBallot implements InputCommand<RoundContext, FormDataRequest, None>, Versioned<RoundContext> {
 
-    private final BallotBox ballots;
+    private final BallotForms ballots;
     private final CastBallot castBallot;
 
-    SubmitBallot(BallotBox ballots, CastBallot castBallot) {
+    SubmitBallot(BallotForms ballots, CastBallot castBallot) {
         this.ballots = ballots;
         this.castBallot = castBallot;
     }
@@ -61,9 +61,9 @@ class SubmitBallot implements InputCommand<RoundContext, FormDataRequest, None>,
 
     @Override
     public None execute(RoundContext context, FormDataRequest input, InputCheck check) {
-        CastBallot.Said said = ballots.read(context.round(), input);
+        CastBallot.BallotContent ballotContent = ballots.read(context.round(), input);
         check.validate();
-        castBallot.onRound(context, said);
+        castBallot.onRound(context, ballotContent);
         return None.NONE;
     }
 }

@@ -19,16 +19,16 @@ import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
 import org.hito.council.round.AgendaItems.Titled;
 import org.hito.council.session.ConveneSession;
-import org.hito.council.session.LastMinutes;
+import org.hito.council.session.MinutesAwaitingApproval;
 import org.hito.council.session.NamedAgendas;
 import org.hito.council.session.NamedAgendas.NamedAgenda;
 import org.hito.council.session.NoticePeriod;
-import org.hito.council.session.OwnWords;
+import org.hito.council.session.SessionTexts;
 import org.hito.council.session.SessionAccess;
 import org.hito.council.session.SessionId;
 import org.hito.council.session.SessionType;
-import org.hito.council.session.UsualAgendas;
-import org.hito.council.session.UsualAgendas.UsualAgenda;
+import org.hito.council.session.DefaultAgendas;
+import org.hito.council.session.DefaultAgendas.AgendaTemplate;
 import org.hito.council.session.WaitingMatters;
 import org.hito.form.FieldError;
 import org.hito.form.FormOption;
@@ -70,7 +70,7 @@ public class ConveneSessionCommand
      * @param bodies the bodies that the user may convene; if the request names one, it is the only one
      * @param agenda the saved agenda that the form starts with, or null for the body's usual one
      */
-    public record Convenable(List<Body> bodies, @Nullable UsualAgenda agenda) {}
+    public record Convenable(List<Body> bodies, @Nullable AgendaTemplate agenda) {}
 
     private static final String MORNING = "09:00";
 
@@ -78,10 +78,10 @@ public class ConveneSessionCommand
     private final SessionAccess access;
     private final NoticePeriod noticePeriod;
     private final WaitingMatters matters;
-    private final UsualAgendas usual;
+    private final DefaultAgendas usual;
     private final NamedAgendas agendas;
-    private final LastMinutes lastMinutes;
-    private final OwnWords words;
+    private final MinutesAwaitingApproval minutesAwaitingApproval;
+    private final SessionTexts words;
     private final Bodies bodies;
     private final People people;
     private final CommunityCalendar calendar;
@@ -93,10 +93,10 @@ public class ConveneSessionCommand
             SessionAccess access,
             NoticePeriod noticePeriod,
             WaitingMatters matters,
-            UsualAgendas usual,
+            DefaultAgendas usual,
             NamedAgendas agendas,
-            LastMinutes lastMinutes,
-            OwnWords words,
+            MinutesAwaitingApproval minutesAwaitingApproval,
+            SessionTexts words,
             Bodies bodies,
             People people,
             CommunityCalendar calendar,
@@ -108,7 +108,7 @@ public class ConveneSessionCommand
         this.matters = matters;
         this.usual = usual;
         this.agendas = agendas;
-        this.lastMinutes = lastMinutes;
+        this.minutesAwaitingApproval = minutesAwaitingApproval;
         this.words = words;
         this.bodies = bodies;
         this.people = people;
@@ -154,9 +154,9 @@ public class ConveneSessionCommand
                 .put("time", MORNING)
                 .put("notice", words.notice());
         secretaries.stream().findFirst().ifPresent(it -> data.put("secretary", it.username()));
-        List<LastMinutes.Draft> minutes = lastMinutes.of(body.id());
+        List<MinutesAwaitingApproval.Draft> minutes = minutesAwaitingApproval.of(body.id());
         List<String> proposed = Stream.concat(
-                        minutes.stream().filter(LastMinutes.Draft::shared).map(LastMinutes.Draft::minutes),
+                        minutes.stream().filter(MinutesAwaitingApproval.Draft::shared).map(MinutesAwaitingApproval.Draft::minutes),
                         waiting.stream().map(Titled::id))
                 .map(UUID::toString)
                 .toList();
@@ -190,12 +190,12 @@ public class ConveneSessionCommand
     }
 
     /** The subjects that the method gives to an advisory council. */
-    private UsualAgenda advisoryAgenda() {
+    private AgendaTemplate advisoryAgenda() {
         ArrayNode points = json.createArrayNode();
         Stream.of("advisory.agenda.plan", "advisory.agenda.indicators", "advisory.agenda.strategy")
                 .map(key -> texts.getMessage(key, null, LocaleContextHolder.getLocale()))
                 .forEach(title -> points.addObject().put("title", title));
-        return new UsualAgenda(points, true);
+        return new AgendaTemplate(points, true);
     }
 
     /** The help texts: the rule's notice period and, if no mail is sent, what members see instead. */
@@ -216,7 +216,7 @@ public class ConveneSessionCommand
     }
 
     /** Prefills the saved agenda's items, except those still pending from the last session. */
-    private static void propose(UsualAgenda agenda, List<Titled> waiting, ObjectNode data) {
+    private static void propose(AgendaTemplate agenda, List<Titled> waiting, ObjectNode data) {
         ArrayNode others = data.putArray("others");
         agenda.points().forEach(point -> Optional.of(point)
                 .filter(it -> waiting.stream()
@@ -240,7 +240,7 @@ public class ConveneSessionCommand
         return body.rule().shortNotice() && access.chairs(body.id());
     }
 
-    private static FormOption first(LastMinutes.Draft draft) {
+    private static FormOption first(MinutesAwaitingApproval.Draft draft) {
         return new FormOption(draft.minutes().toString(), draft.title());
     }
 
@@ -287,14 +287,14 @@ public class ConveneSessionCommand
                 Boolean.TRUE.equals(form.anyOther()),
                 Objects.requireNonNullElse(form.type(), SessionType.ORDINARY)));
         if (Boolean.TRUE.equals(form.keepAgenda())) {
-            usual.keep(body, agenda(input, form));
+            usual.save(body, agenda(input, form));
         }
-        words(form.agendaName()).ifPresent(name -> agendas.keep(body, name, agenda(input, form)));
+        nonBlank(form.agendaName()).ifPresent(name -> agendas.save(body, name, agenda(input, form)));
         return new SessionId(session);
     }
 
-    private static UsualAgenda agenda(FormInput input, ConveneSessionForm form) {
-        return new UsualAgenda(input.data().withArray("others"), Boolean.TRUE.equals(form.anyOther()));
+    private static AgendaTemplate agenda(FormInput input, ConveneSessionForm form) {
+        return new AgendaTemplate(input.data().withArray("others"), Boolean.TRUE.equals(form.anyOther()));
     }
 
     /** Clients may send reasons for short notice even if the notice is long enough. These are ignored. */
@@ -304,20 +304,20 @@ public class ConveneSessionCommand
         }
     }
 
-    private static ConveneSession.Plan.Other other(ConveneSessionForm.Other row) {
-        return new ConveneSession.Plan.Other(
+    private static ConveneSession.Plan.NewMatter other(ConveneSessionForm.Other row) {
+        return new ConveneSession.Plan.NewMatter(
                 row.title().strip(),
-                words(row.text()).orElse(""),
+                nonBlank(row.text()).orElse(""),
                 Boolean.TRUE.equals(row.onlyInSession()),
                 Boolean.TRUE.equals(row.heard()),
                 Boolean.TRUE.equals(row.before()),
                 false,
-                words(row.presenter()).orElse(null),
+                nonBlank(row.presenter()).orElse(null),
                 row.minutes(),
                 Boolean.TRUE.equals(row.secret()));
     }
 
-    private static Optional<String> words(@Nullable String typed) {
+    private static Optional<String> nonBlank(@Nullable String typed) {
         return Optional.ofNullable(typed).map(String::strip).filter(it -> !it.isEmpty());
     }
 
@@ -343,7 +343,7 @@ public class ConveneSessionCommand
             Answers other = others.get(i);
             if (!body.advisory()
                     && !other.data().path("heard").asBoolean(false)
-                    && words(other.text("text").orElse(null)).isEmpty()) {
+                    && nonBlank(other.text("text").orElse(null)).isEmpty()) {
                 errors.add(new FieldError("others[" + i + "].text", "required", Map.of("kind", "asked-or-heard")));
             }
             if (other.data().path("secret").asBoolean(false) && !body.rule().secretBallot()) {
@@ -363,7 +363,7 @@ public class ConveneSessionCommand
             FieldError wrong = FieldError.notBefore("date", mayShorten ? calendar.today() : first);
             return List.of(mayShorten ? wrong : wrong.byRule());
         }
-        return words(answers.text("urgency").orElse(null)).isEmpty()
+        return nonBlank(answers.text("urgency").orElse(null)).isEmpty()
                 ? List.of(FieldError.of("urgency", "required"))
                 : List.of();
     }

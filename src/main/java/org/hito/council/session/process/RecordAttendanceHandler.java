@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.council.session.Apology;
 import org.hito.council.session.AttendanceChoice;
-import org.hito.council.session.Attendants;
+import org.hito.council.session.GuestsAndApologies;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionOfTask;
 import org.hito.council.session.SessionSeat;
@@ -39,7 +39,7 @@ public class RecordAttendanceHandler implements FormHandler<RecordAttendanceForm
 
     private final SessionOfTask sessions;
     private final TakeAttendance attendance;
-    private final Attendants attendants;
+    private final GuestsAndApologies guestsAndApologies;
     private final People people;
     private final MessageSource texts;
     private final JsonMapper json;
@@ -47,13 +47,13 @@ public class RecordAttendanceHandler implements FormHandler<RecordAttendanceForm
     RecordAttendanceHandler(
             SessionOfTask sessions,
             TakeAttendance attendance,
-            Attendants attendants,
+            GuestsAndApologies guestsAndApologies,
             People people,
             MessageSource texts,
             JsonMapper json) {
         this.sessions = sessions;
         this.attendance = attendance;
-        this.attendants = attendants;
+        this.guestsAndApologies = guestsAndApologies;
         this.people = people;
         this.texts = texts;
         this.json = json;
@@ -75,7 +75,7 @@ public class RecordAttendanceHandler implements FormHandler<RecordAttendanceForm
         ArrayNode rows = data.putArray("seats");
         boolean begun = session.status() != SessionStatus.CONVENED;
         Set<UUID> excused =
-                attendants.apologies(session.id()).stream().map(Apology::seat).collect(Collectors.toSet());
+                guestsAndApologies.apologies(session.id()).stream().map(Apology::seat).collect(Collectors.toSet());
         for (SessionSeat seat : seats) {
             AttendanceChoice choice = begun ? seat.choice() : expected(session, seat, excused);
             rows.addObject().put("name", name(seat, known)).put("mode", choice.name());

@@ -17,7 +17,7 @@ import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.None;
 import org.hito.command.FormDataRequest;
-import org.hito.council.round.CastBallot.Said;
+import org.hito.council.round.CastBallot.BallotContent;
 import org.hito.council.round.Condition;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
@@ -104,7 +104,7 @@ public class RecordShowOfHands implements InputCommand<PointContext, FormDataReq
     }
 
     /** The form, with a row for each present seat that has not voted on its own device. */
-    public record Handed(FormSchema schema, ObjectNode data, List<UUID> seats) {
+    public record HandsForm(FormSchema schema, ObjectNode data, List<UUID> seats) {
 
         /** The read-only values: the names in the rows. */
         public ObjectNode initial() {
@@ -125,20 +125,20 @@ public class RecordShowOfHands implements InputCommand<PointContext, FormDataReq
         return record(context, form(context), sent);
     }
 
-    public Handed form(PointContext context) {
-        return handed(context.point(), free(context.session(), context.point()));
+    public HandsForm form(PointContext context) {
+        return buildForm(context.point(), free(context.session(), context.point()));
     }
 
     /** The form with the rows that a page showed, so that answers keep their row even if someone has voted since. */
-    public Handed form(PointContext context, Set<UUID> rows) {
-        return handed(
+    public HandsForm form(PointContext context, Set<UUID> rows) {
+        return buildForm(
                 context.point(),
                 context.session().seats().stream()
                         .filter(it -> rows.contains(it.seat()))
                         .toList());
     }
 
-    private Handed handed(AgendaPoint point, List<SessionSeat> seats) {
+    private HandsForm buildForm(AgendaPoint point, List<SessionSeat> seats) {
         DeployedForms.DeployedForm form = forms.latest(FORM);
         Choice choice = choice(point);
         FormSchema asked = form.schema().localised(texts.of(form, LocaleContextHolder.getLocale()));
@@ -161,7 +161,7 @@ public class RecordShowOfHands implements InputCommand<PointContext, FormDataReq
                     .findFirst()
                     .ifPresent(it -> put(it, row, choice));
         }
-        return new Handed(
+        return new HandsForm(
                 seats.isEmpty() ? schema : schema.withRows("hands", seats.size()),
                 data,
                 seats.stream().map(SessionSeat::seat).toList());
@@ -229,28 +229,28 @@ public class RecordShowOfHands implements InputCommand<PointContext, FormDataReq
     /**
      * Validates and records the hands. The caller has locked the session and checked the permission.
      *
-     * @param handed the form that was filled in
+     * @param handsForm the form that was filled in
      */
-    public None record(PointContext context, Handed handed, ObjectNode sent) {
+    public None record(PointContext context, HandsForm handsForm, ObjectNode sent) {
         Session session = context.session();
         AgendaPoint point = context.point();
         ObjectNode accepted =
-                submission.accept(handed.schema(), sent, handed.initial(), null).data();
+                submission.accept(handsForm.schema(), sent, handsForm.initial(), null).data();
         ShowOfHandsForm form = json.treeToValue(accepted, ShowOfHandsForm.class);
         Choice choice = choice(point);
         boolean choosing = choice != null;
-        submission.refuse(handed.schema(), marks(form, choice));
+        submission.refuse(handsForm.schema(), marks(form, choice));
         Set<UUID> free = free(session, point).stream().map(SessionSeat::seat).collect(Collectors.toSet());
-        submission.refuse(handed.schema(), overtaken(handed, form, free));
-        Map<UUID, String> shown = shown(handed, form, free);
-        submission.refuse(handed.schema(), check(form, shown.values(), choosing));
+        submission.refuse(handsForm.schema(), staleRows(handsForm, form, free));
+        Map<UUID, String> shown = shown(handsForm, form, free);
+        submission.refuse(handsForm.schema(), check(form, shown.values(), choosing));
         hands.record(
                 session,
                 point,
                 shown.entrySet().stream()
                         .map(it -> new ShowHands.Hand(
                                 it.getKey(),
-                                choosing ? chosen(it.getValue()) : said(form, Vote.valueOf(it.getValue()))))
+                                choosing ? chosen(it.getValue()) : ballotContent(form, Vote.valueOf(it.getValue()))))
                         .toList());
         return None.NONE;
     }
@@ -270,10 +270,10 @@ public class RecordShowOfHands implements InputCommand<PointContext, FormDataReq
      * Returns each seat's vote: the one in its row or else the common one, which applies to all present seats that may vote
      * and have not voted.
      */
-    private static Map<UUID, String> shown(Handed handed, ShowOfHandsForm form, Set<UUID> free) {
+    private static Map<UUID, String> shown(HandsForm handsForm, ShowOfHandsForm form, Set<UUID> free) {
         Map<UUID, String> shown = new LinkedHashMap<>();
-        for (int i = 0; i < handed.seats().size(); i++) {
-            UUID seat = handed.seats().get(i);
+        for (int i = 0; i < handsForm.seats().size(); i++) {
+            UUID seat = handsForm.seats().get(i);
             String noted = noted(form, i);
             String vote = noted == null ? form.everybody() : noted;
             if (vote != null && !vote.equals(NOT_SHOWN) && free.contains(seat)) {
@@ -287,9 +287,9 @@ public class RecordShowOfHands implements InputCommand<PointContext, FormDataReq
      * Reports an error on each row whose member has voted or left since the form was opened, so that the other rows retain
      * their input.
      */
-    private static List<FieldError> overtaken(Handed handed, ShowOfHandsForm form, Set<UUID> free) {
-        return IntStream.range(0, handed.seats().size())
-                .filter(it -> !free.contains(handed.seats().get(it)))
+    private static List<FieldError> staleRows(HandsForm handsForm, ShowOfHandsForm form, Set<UUID> free) {
+        return IntStream.range(0, handsForm.seats().size())
+                .filter(it -> !free.contains(handsForm.seats().get(it)))
                 .filter(it -> noted(form, it) != null && !NOT_SHOWN.equals(noted(form, it)))
                 .mapToObj(it -> new FieldError("hands[" + it + "].vote", "option", Map.of("kind", "hand-overtaken")))
                 .toList();
@@ -327,17 +327,17 @@ public class RecordShowOfHands implements InputCommand<PointContext, FormDataReq
         return errors;
     }
 
-    private static Said chosen(String options) {
-        return Said.choosing(Stream.of(options.split(ShowOfHandsForm.SEVERAL))
+    private static BallotContent chosen(String options) {
+        return BallotContent.choosing(Stream.of(options.split(ShowOfHandsForm.SEVERAL))
                 .filter(it -> !it.equals(ChooseAmongForm.BLANK))
                 .map(Integer::valueOf)
                 .toList());
     }
 
-    private static Said said(ShowOfHandsForm form, Vote vote) {
+    private static BallotContent ballotContent(ShowOfHandsForm form, Vote vote) {
         List<ShowOfHandsForm.Row> conditions =
                 Optional.ofNullable(form.conditions()).orElse(List.of());
-        return new Said(
+        return new BallotContent(
                 vote,
                 vote.needsGrounds() ? grounds(form) : null,
                 vote == Vote.APPROVE_WITH_CONDITIONS

@@ -33,7 +33,7 @@ class SessionTasks implements TaskScopes {
     }
 
     @Override
-    public List<String> instead(String process, String businessKey, String element) {
+    public List<String> audienceOverride(String process, String businessKey, String element) {
         return SessionOfTask.OFFICER_TASKS.contains(element)
                 ? sessions.get(UUID.fromString(businessKey)).taskAudience()
                 : List.of();

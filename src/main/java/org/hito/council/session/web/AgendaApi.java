@@ -5,8 +5,8 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.Optional;
 import org.hito.command.NotACommand;
-import org.hito.council.session.AgendaPapers;
-import org.hito.council.session.KeepPapers;
+import org.hito.council.session.AgendaDocumentTable;
+import org.hito.council.session.AgendaAttachments;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionAccess;
 import org.hito.document.ReturnsUploadedFile;
@@ -25,10 +25,10 @@ class AgendaApi {
 
     private final SessionAccess access;
     private final SessionViews views;
-    private final KeepPapers keep;
-    private final AgendaPapers papers;
+    private final AgendaAttachments keep;
+    private final AgendaDocumentTable papers;
 
-    AgendaApi(SessionAccess access, SessionViews views, KeepPapers keep, AgendaPapers papers) {
+    AgendaApi(SessionAccess access, SessionViews views, AgendaAttachments keep, AgendaDocumentTable papers) {
         this.access = access;
         this.views = views;
         this.keep = keep;

@@ -12,11 +12,11 @@ import org.hito.command.Redirect;
 import org.hito.command.Target;
 import org.hito.council.body.Bodies;
 import org.hito.council.session.ArrangeAgenda;
-import org.hito.council.session.KeepPapers;
+import org.hito.council.session.AgendaAttachments;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionAccess;
 import org.hito.council.session.SessionContext;
-import org.hito.council.session.TypedSlot;
+import org.hito.council.session.AgendaRowInput;
 import org.hito.platform.AfterRequest;
 import org.hito.platform.BadInput;
 import org.hito.platform.Ids;
@@ -46,7 +46,7 @@ class AgendaPages {
 
     private final SessionAccess access;
     private final SessionViews views;
-    private final KeepPapers keep;
+    private final AgendaAttachments keep;
     private final Bodies bodies;
     private final MessageSource messages;
     private final ArrangeAgenda arrange;
@@ -54,7 +54,7 @@ class AgendaPages {
     AgendaPages(
             SessionAccess access,
             SessionViews views,
-            KeepPapers keep,
+            AgendaAttachments keep,
             Bodies bodies,
             ArrangeAgenda arrange,
             MessageSource messages) {
@@ -94,7 +94,7 @@ class AgendaPages {
     private String shift(String id, int number, int by, HttpServletRequest request, Model model) {
         SessionView meeting = arrangeable(id, model);
         List<Row> rows = new ArrayList<>();
-        for (TypedSlot typed : TypedSlot.all(Target.of(request))) {
+        for (AgendaRowInput typed : AgendaRowInput.all(Target.of(request))) {
             meeting.agenda().stream()
                     .filter(it -> it.number() == typed.number())
                     .forEach(it -> rows.add(new Row(

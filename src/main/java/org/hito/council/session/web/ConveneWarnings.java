@@ -10,8 +10,8 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
-import org.hito.council.rule.Call;
-import org.hito.council.rule.Reason;
+import org.hito.council.rule.VoteCall;
+import org.hito.council.rule.RuleMessage;
 import org.hito.council.session.SessionAccess;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.web.Moments;
@@ -27,7 +27,7 @@ import org.springframework.stereotype.Component;
 @Component
 class ConveneWarnings {
 
-    private static final Call AT_A_SESSION = new Call(true, false);
+    private static final VoteCall AT_A_SESSION = new VoteCall(true, false);
 
     private final SessionAccess access;
     private final Bodies bodies;
@@ -48,30 +48,30 @@ class ConveneWarnings {
     List<String> of(UUID id, @Nullable String date, @Nullable String time) {
         Body body = bodies.get(id);
         access.convening(body).require();
-        return Stream.concat(beyondSeats(body).stream(), over(date, time).stream())
+        return Stream.concat(quorumUnreachable(body).stream(), timePassed(date, time).stream())
                 .map(it -> it.in(texts, LocaleContextHolder.getLocale()))
                 .toList();
     }
 
-    private Optional<Reason> beyondSeats(Body body) {
+    private Optional<RuleMessage> quorumUnreachable(Body body) {
         int filled = (int) bodies.seats(body.id()).stream()
                 .filter(seat -> seat.holder() != null)
                 .count();
         int needed = body.rule().quorumOf(filled, AT_A_SESSION);
         return needed > filled
-                ? Optional.of(Reason.of("council.session.warning.quorum", needed, filled))
+                ? Optional.of(RuleMessage.of("council.session.warning.quorum", needed, filled))
                 : Optional.empty();
     }
 
     /** Warns of a time today that has passed; a past day is rejected elsewhere. */
-    private Optional<Reason> over(@Nullable String date, @Nullable String time) {
+    private Optional<RuleMessage> timePassed(@Nullable String date, @Nullable String time) {
         if (date == null || time == null) {
             return Optional.empty();
         }
         try {
             Instant planned = calendar.at(LocalDate.parse(date), LocalTime.parse(time));
             return moments.past(planned) && calendar.dayOf(planned).equals(calendar.today())
-                    ? Optional.of(Reason.of("council.session.warning.past-hour", moments.time(planned)))
+                    ? Optional.of(RuleMessage.of("council.session.warning.past-hour", moments.time(planned)))
                     : Optional.empty();
         } catch (DateTimeParseException notAMoment) {
             return Optional.empty();

@@ -22,7 +22,7 @@ class PhoneApi {
 
     @GetMapping
     @Operation(summary = "List the votes given by phone in a round")
-    List<PhonedVotesOfRound.Phoned> votes(@PathVariable String id) {
+    List<PhonedVotesOfRound.PhonedVoteView> votes(@PathVariable String id) {
         return votes.of(Ids.of(id));
     }
 }

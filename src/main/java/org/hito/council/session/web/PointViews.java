@@ -12,27 +12,27 @@ import java.util.stream.Stream;
 import org.hito.command.Commands;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemKind;
-import org.hito.council.item.Paper;
+import org.hito.council.item.ItemDocument;
 import org.hito.council.round.ChairCandidates;
-import org.hito.council.round.InRoom;
+import org.hito.council.round.PresenceQuorum;
 import org.hito.council.round.ObjectToConsent;
 import org.hito.council.round.ProposeConsent;
 import org.hito.council.round.RollSeat;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundContext;
 import org.hito.council.round.RoundList;
-import org.hito.council.round.RoundStandings;
+import org.hito.council.round.RoundContextLoader;
 import org.hito.council.round.web.ChoiceViews;
 import org.hito.council.round.web.RoundView;
 import org.hito.council.rule.Choice;
 import org.hito.council.rule.Tally;
 import org.hito.council.session.AgendaPoint;
 import org.hito.council.session.AgendaStatus;
-import org.hito.council.session.Attendants;
+import org.hito.council.session.GuestsAndApologies;
 import org.hito.council.session.Guest;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionSeat;
-import org.hito.council.session.SessionStanding;
+import org.hito.council.session.SessionRoles;
 import org.hito.council.session.ShownHand;
 import org.hito.identity.PersonView;
 import org.hito.platform.CommunityCalendar;
@@ -46,9 +46,9 @@ import org.springframework.stereotype.Component;
 class PointViews {
 
     private final RoundList rounds;
-    private final Attendants attendants;
-    private final SessionMay may;
-    private final RoundStandings standings;
+    private final GuestsAndApologies guestsAndApologies;
+    private final AgendaPointActions may;
+    private final RoundContextLoader standings;
     private final CommunityCalendar calendar;
     private final MessageSource texts;
     private final Commands commands;
@@ -56,15 +56,15 @@ class PointViews {
 
     PointViews(
             RoundList rounds,
-            Attendants attendants,
-            SessionMay may,
-            RoundStandings standings,
+            GuestsAndApologies guestsAndApologies,
+            AgendaPointActions may,
+            RoundContextLoader standings,
             CommunityCalendar calendar,
             MessageSource texts,
             Commands commands,
             ChairCandidates candidates) {
         this.rounds = rounds;
-        this.attendants = attendants;
+        this.guestsAndApologies = guestsAndApologies;
         this.may = may;
         this.standings = standings;
         this.calendar = calendar;
@@ -74,7 +74,7 @@ class PointViews {
     }
 
     List<SessionView.PointView> of(
-            Session session, SessionStanding standing, Map<UUID, PersonView> names, Map<UUID, String> initiatives) {
+            Session session, SessionRoles standing, Map<UUID, PersonView> names, Map<UUID, String> initiatives) {
         Map<UUID, Round> voted =
                 rounds
                         .all(session.agenda().stream()
@@ -83,7 +83,7 @@ class PointViews {
                                 .toList())
                         .stream()
                         .collect(Collectors.toMap(Round::id, Function.identity()));
-        List<Guest> guests = attendants.guests(session.id());
+        List<Guest> guests = guestsAndApologies.guests(session.id());
         return session.agenda().stream()
                 .map(point -> view(session, point, round(point, voted), standing, names, initiatives, guests))
                 .toList();
@@ -99,13 +99,13 @@ class PointViews {
             Session session,
             AgendaPoint point,
             @Nullable Round round,
-            SessionStanding standing,
+            SessionRoles standing,
             Map<UUID, PersonView> names,
             Map<UUID, String> initiatives,
             List<Guest> guests) {
         UUID reader = standing.person();
         Round own = point.round() == null ? null : round;
-        boolean closed = round != null && round.papersClosedTo(reader);
+        boolean closed = round != null && round.documentsHiddenFrom(reader);
         Tally tally = own == null ? null : own.tally();
         boolean sealed = own != null && standings.of(own).countIsSealed(own);
         UUID initiative = point.initiative();
@@ -120,7 +120,7 @@ class PointViews {
                 closed,
                 round == null ? null : round.id(),
                 own != null,
-                own == null ? point.present() : InRoom.of(own),
+                own == null ? point.present() : PresenceQuorum.of(own),
                 tally == null ? point.needed() : tally.quorumNeeded(),
                 own == null ? List.of() : sentences(own, sealed),
                 own == null || own.consentUntil() == null ? null : calendar.at(own.consentUntil()),
@@ -147,18 +147,18 @@ class PointViews {
                 point.slot().presenter(),
                 point.slot().minutes(),
                 secret(point, own),
-                closed ? List.of() : papers(point, round),
+                closed ? List.of() : documents(point, round),
                 guests.stream().filter(it -> it.number() == point.number()).toList(),
                 own == null ? unopenedChoice(rounds.item(point.item()), closed) : ChoiceViews.of(own, closed, sealed),
                 own == null || !own.open()
                         ? List.of()
-                        : there(session, own, it -> it.votesInRoom() && !it.voted(), names),
-                own == null || !own.open() ? List.of() : there(session, own, it -> !it.votesInRoom(), names),
+                        : presentNames(session, own, it -> it.votesInRoom() && !it.voted(), names),
+                own == null || !own.open() ? List.of() : presentNames(session, own, it -> !it.votesInRoom(), names),
                 may(session, point, own, standing));
     }
 
     /** Returns the names of the people now present for the matching seats. */
-    private static List<String> there(
+    private static List<String> presentNames(
             Session session, Round round, Predicate<RollSeat> wanted, Map<UUID, PersonView> names) {
         Set<UUID> seats =
                 round.roll().stream().filter(wanted).map(RollSeat::seat).collect(Collectors.toSet());
@@ -173,7 +173,7 @@ class PointViews {
         return own == null ? rounds.item(point.item()).secret() : own.secret();
     }
 
-    private List<Paper> papers(AgendaPoint point, @Nullable Round round) {
+    private List<ItemDocument> documents(AgendaPoint point, @Nullable Round round) {
         return (round == null ? rounds.item(point.item()) : round.item()).papers();
     }
 
@@ -188,7 +188,7 @@ class PointViews {
     }
 
     private List<SessionView.HandView> hands(
-            Session session, AgendaPoint point, Round round, Map<UUID, PersonView> names, SessionStanding standing) {
+            Session session, AgendaPoint point, Round round, Map<UUID, PersonView> names, SessionRoles standing) {
         boolean told = standings.of(round).readsBallots(round) || standing.keeps();
         return point.hands().stream()
                 .map(hand -> hand(session, hand, round, names, standing.person(), told))
@@ -241,7 +241,7 @@ class PointViews {
     }
 
     /** The permitted actions: those of the session, plus voting, which the round decides. */
-    private List<String> may(Session session, AgendaPoint point, @Nullable Round round, SessionStanding standing) {
+    private List<String> may(Session session, AgendaPoint point, @Nullable Round round, SessionRoles standing) {
         UUID reader = standing.person();
         boolean votes = point.status() == AgendaStatus.OPEN
                 && round != null

@@ -3,8 +3,8 @@ package org.hito.council.session.web;
 import java.util.List;
 import org.hito.council.body.Bodies;
 import org.hito.council.round.SetDeadline;
-import org.hito.council.session.AgreedBefore;
-import org.hito.council.session.LastMinutes;
+import org.hito.council.session.EarlierActionItems;
+import org.hito.council.session.MinutesAwaitingApproval;
 import org.hito.council.session.NoticePeriod;
 import org.hito.council.session.ProposeForAgenda;
 import org.hito.council.session.Session;
@@ -16,21 +16,21 @@ import org.springframework.ui.Model;
 class SessionAgendaSection {
 
     private final ProposeForAgenda propose;
-    private final LastMinutes lastMinutes;
+    private final MinutesAwaitingApproval minutesAwaitingApproval;
     private final NoticePeriod noticePeriod;
     private final Bodies bodies;
-    private final AgreedBefore agreed;
+    private final EarlierActionItems agreed;
     private final SetDeadline deadline;
 
     SessionAgendaSection(
             ProposeForAgenda propose,
-            LastMinutes lastMinutes,
+            MinutesAwaitingApproval minutesAwaitingApproval,
             NoticePeriod noticePeriod,
             Bodies bodies,
-            AgreedBefore agreed,
+            EarlierActionItems agreed,
             SetDeadline deadline) {
         this.propose = propose;
-        this.lastMinutes = lastMinutes;
+        this.minutesAwaitingApproval = minutesAwaitingApproval;
         this.noticePeriod = noticePeriod;
         this.bodies = bodies;
         this.agreed = agreed;
@@ -39,10 +39,10 @@ class SessionAgendaSection {
 
     void addTo(Model model, Session session, SessionView meeting) {
         if (meeting.may("add")) {
-            ProposeForAgenda.Standing agenda = propose.standing(session.body());
+            ProposeForAgenda.AgendaCandidates agenda = propose.candidates(session.body());
             model.addAttribute("waiting", agenda.waiting());
             model.addAttribute("proposed", agenda.proposed());
-            model.addAttribute("lastMinutes", lastMinutes.of(session.body()));
+            model.addAttribute("lastMinutes", minutesAwaitingApproval.of(session.body()));
             model.addAttribute(
                     "late", noticePeriod.isLate(bodies.get(session.body()).rule(), session.planned()));
         }

@@ -34,10 +34,10 @@ class SessionApi {
 
     /** The form of a command, with its initial data. */
     @Schema(name = "FormOfAct")
-    record FormOfAct(@Schema(implementation = FormDefinition.class) ObjectNode schema, ObjectNode data) {
+    record CommandFormView(@Schema(implementation = FormDefinition.class) ObjectNode schema, ObjectNode data) {
 
-        static FormOfAct of(FormSchema schema, ObjectNode data) {
-            return new FormOfAct(schema.json(), data);
+        static CommandFormView of(FormSchema schema, ObjectNode data) {
+            return new CommandFormView(schema.json(), data);
         }
     }
 
@@ -103,18 +103,18 @@ class SessionApi {
 
     @GetMapping("/{id}/attendance")
     @Operation(summary = "Get the attendance form of a session")
-    FormOfAct attendance(@PathVariable String id) {
+    CommandFormView attendance(@PathVariable String id) {
         RecordAttendance.Form form = attendance.form(seen(id));
-        return FormOfAct.of(form.schema(), form.data());
+        return CommandFormView.of(form.schema(), form.data());
     }
 
     @GetMapping("/{id}/items/{number}/show-of-hands")
     @Operation(summary = "Get the form for a show of hands")
-    FormOfAct hands(@PathVariable String id, @PathVariable String number) {
+    CommandFormView hands(@PathVariable String id, @PathVariable String number) {
         PointContext context = points.find(Target.of(Ids.of(id)).with("number", number));
         hands.permission(context).require();
-        RecordShowOfHands.Handed form = hands.form(context);
-        return FormOfAct.of(form.schema(), form.data());
+        RecordShowOfHands.HandsForm form = hands.form(context);
+        return CommandFormView.of(form.schema(), form.data());
     }
 
     private Session seen(String id) {

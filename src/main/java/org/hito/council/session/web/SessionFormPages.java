@@ -7,7 +7,7 @@ import org.hito.council.body.Bodies;
 import org.hito.council.session.SessionId;
 import org.hito.council.session.WaitingMatters;
 import org.hito.council.session.process.ConveneSessionCommand;
-import org.hito.council.session.web.AgendasOfBody.AgendaView;
+import org.hito.council.session.web.SavedAgendaApi.AgendaView;
 import org.hito.form.FormSchema;
 import org.hito.platform.Ids;
 import org.hito.platform.past.TodayOnly;
@@ -31,7 +31,7 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 class SessionFormPages {
 
     private final ConveneWarnings warnings;
-    private final AgendasOfBody agendas;
+    private final SavedAgendaApi agendas;
     private final Bodies bodies;
     private final StartFormPage page;
     private final WaitingMatters matters;
@@ -39,7 +39,7 @@ class SessionFormPages {
 
     SessionFormPages(
             ConveneWarnings warnings,
-            AgendasOfBody agendas,
+            SavedAgendaApi agendas,
             Bodies bodies,
             StartFormPage page,
             WaitingMatters matters,

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.hito.council.body.Position;
 import org.hito.council.item.ItemKind;
-import org.hito.council.item.Paper;
+import org.hito.council.item.ItemDocument;
 import org.hito.council.round.RecusalKind;
 import org.hito.council.round.web.RoundView;
 import org.hito.council.rule.Outcome;
@@ -180,7 +180,7 @@ public record SessionView(
             @Nullable String presenter,
             @Nullable Integer minutes,
             boolean secret,
-            List<Paper> papers,
+            List<ItemDocument> papers,
             List<Guest> guests,
             RoundView.@Nullable ChoiceView choice,
             List<String> awaited,

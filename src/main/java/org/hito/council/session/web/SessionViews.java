@@ -17,11 +17,11 @@ import org.hito.command.Commands;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
 import org.hito.council.round.web.RoundView;
-import org.hito.council.rule.Call;
+import org.hito.council.rule.VoteCall;
 import org.hito.council.session.AgendaPoint;
 import org.hito.council.session.Apology;
-import org.hito.council.session.Attendants;
-import org.hito.council.session.OwnWords;
+import org.hito.council.session.GuestsAndApologies;
+import org.hito.council.session.SessionTexts;
 import org.hito.council.session.PointContext;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionAccess;
@@ -29,10 +29,10 @@ import org.hito.council.session.SessionContext;
 import org.hito.council.session.SessionId;
 import org.hito.council.session.SessionRemark;
 import org.hito.council.session.SessionSeat;
-import org.hito.council.session.SessionStanding;
+import org.hito.council.session.SessionRoles;
 import org.hito.council.session.SessionStatus;
 import org.hito.council.session.ShownHand;
-import org.hito.council.session.Stay;
+import org.hito.council.session.AttendancePeriod;
 import org.hito.council.session.TakeAttendance;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
@@ -48,29 +48,29 @@ class SessionViews {
 
     private final Bodies bodies;
     private final TakeAttendance attendance;
-    private final Attendants attendants;
+    private final GuestsAndApologies guestsAndApologies;
     private final SessionAccess access;
     private final PointViews points;
     private final Initiatives initiatives;
     private final People people;
     private final CommunityCalendar calendar;
     private final Commands commands;
-    private final OwnWords words;
+    private final SessionTexts words;
 
     SessionViews(
             Bodies bodies,
             TakeAttendance attendance,
-            Attendants attendants,
+            GuestsAndApologies guestsAndApologies,
             SessionAccess access,
             PointViews points,
             Initiatives initiatives,
             People people,
             CommunityCalendar calendar,
             Commands commands,
-            OwnWords words) {
+            SessionTexts words) {
         this.bodies = bodies;
         this.attendance = attendance;
-        this.attendants = attendants;
+        this.guestsAndApologies = guestsAndApologies;
         this.access = access;
         this.points = points;
         this.initiatives = initiatives;
@@ -97,8 +97,8 @@ class SessionViews {
                 .map(AgendaPoint::initiative)
                 .filter(Objects::nonNull)
                 .collect(Collectors.toSet()));
-        SessionStanding standing = context.standing();
-        Map<UUID, Apology> apologies = attendants.apologies(session.id()).stream()
+        SessionRoles standing = context.standing();
+        Map<UUID, Apology> apologies = guestsAndApologies.apologies(session.id()).stream()
                 .collect(Collectors.toMap(Apology::seat, Function.identity()));
         int filled = (int) seats.stream().filter(it -> it.holder() != null).count();
         return new SessionView(
@@ -128,7 +128,7 @@ class SessionViews {
                 at(session.ended()),
                 session.sitting().size(),
                 filled,
-                body.rule().quorumOf(filled, new Call(true, session.secondCall())),
+                body.rule().quorumOf(filled, new VoteCall(true, session.secondCall())),
                 session.grounds(),
                 seats.stream()
                         .map(it -> line(it, names, standing, apologies.get(it.seat())))
@@ -151,7 +151,7 @@ class SessionViews {
         seats.stream()
                 .flatMap(it -> Stream.concat(
                         Stream.of(it.holder(), it.substitute()),
-                        it.sat().stream().map(Stay::person)))
+                        it.attendancePeriods().stream().map(AttendancePeriod::person)))
                 .filter(Objects::nonNull)
                 .forEach(all::add);
         session.officers().terms().forEach(it -> all.add(it.person()));
@@ -164,7 +164,7 @@ class SessionViews {
     }
 
     private SessionView.SeatLine line(
-            SessionSeat seat, Map<UUID, PersonView> names, SessionStanding standing, @Nullable Apology apology) {
+            SessionSeat seat, Map<UUID, PersonView> names, SessionRoles standing, @Nullable Apology apology) {
         Function<@Nullable UUID, SessionView.@Nullable Who> named = id -> id == null ? null : who(id, names);
         return new SessionView.SeatLine(
                 seat.seat(),
@@ -177,7 +177,7 @@ class SessionViews {
                 seat.now(),
                 at(seat.arrived()),
                 at(seat.gone()),
-                seat.sat().stream()
+                seat.attendancePeriods().stream()
                         .map(it -> new SessionView.StayView(
                                 who(it.person(), names),
                                 it.mode(),

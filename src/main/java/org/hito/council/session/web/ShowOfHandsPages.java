@@ -54,9 +54,9 @@ class ShowOfHandsPages {
     @TodayOnly
     @GetMapping("/sessions/{id}/items/{number}/hands")
     String hands(@PathVariable String id, @PathVariable int number, Model model, Locale locale) {
-        RecordShowOfHands.Handed handed = hands.form(point(id, number, model));
-        model.addAttribute("rows", handed.seats());
-        return show(model, FormView.of(handed.schema(), handed.data(), List.of(), messages, locale));
+        RecordShowOfHands.HandsForm handsForm = hands.form(point(id, number, model));
+        model.addAttribute("rows", handsForm.seats());
+        return show(model, FormView.of(handsForm.schema(), handsForm.data(), List.of(), messages, locale));
     }
 
     @PostMapping("/sessions/{id}/items/{number}/hands")
@@ -70,11 +70,11 @@ class ShowOfHandsPages {
             RedirectAttributes flash,
             Locale locale) {
         PointContext context = point(id, number, model);
-        RecordShowOfHands.Handed handed = rows == null
+        RecordShowOfHands.HandsForm handsForm = rows == null
                 ? hands.form(context)
                 : hands.form(context, rows.stream().map(Ids::of).collect(Collectors.toSet()));
-        model.addAttribute("rows", handed.seats());
-        TypedForm typed = TypedForm.of(handed.schema(), handed.initial(), params);
+        model.addAttribute("rows", handsForm.seats());
+        TypedForm typed = TypedForm.of(handsForm.schema(), handsForm.initial(), params);
         if (typed.isEdit()) {
             return show(model, typed.again(List.of(), messages, locale));
         }
@@ -83,7 +83,7 @@ class ShowOfHandsPages {
             commands.execute(
                     commands.definition(RecordShowOfHands.class),
                     Target.of(session).with("number", number),
-                    locked -> hands.record(locked, handed, typed.data()));
+                    locked -> hands.record(locked, handsForm, typed.data()));
             flash.addFlashAttribute("notice", "council.session.hands.noted");
             return "redirect:/sessions/" + session;
         } catch (FormInvalid invalid) {

@@ -7,7 +7,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.command.Commands;
 import org.hito.council.condition.ConditionList;
-import org.hito.council.condition.FollowedCondition;
+import org.hito.council.condition.TrackedCondition;
 import org.hito.initiative.DateMoves;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.initiative.Initiatives;
@@ -137,7 +137,7 @@ class YearPages {
     }
 
     /** The conditions attached to the approval of the plan or report, as far as the reader may see them. */
-    private List<FollowedCondition> conditions(UUID initiative, List<YearPaper> papers) {
+    private List<TrackedCondition> conditions(UUID initiative, List<YearPaper> papers) {
         Set<UUID> items =
                 papers.stream().map(YearPaper::item).filter(Objects::nonNull).collect(Collectors.toSet());
         return items.isEmpty()

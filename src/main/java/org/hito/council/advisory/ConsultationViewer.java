@@ -1,0 +1,27 @@
+package org.hito.council.advisory;
+
+import java.time.Instant;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.hito.initiative.InitiativeStatus;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+
+/**
+ * The current user's relation to some consultations, loaded once for all of them.
+ *
+ * @param seats the seats that the user holds today
+ * @param directed the initiatives that the user directs
+ * @param initiatives the status of the consultations' initiatives
+ */
+public record ConsultationViewer(
+        UUID person, Instant now, Set<UUID> seats, Set<UUID> directed, Map<UUID, InitiativeStatus> initiatives) {
+
+    /** Requires an open consultation. A consultation is paused while its initiative is on hold. */
+    Permission whileOpen(OpinionRequest request, Permission permission) {
+        InitiativeStatus status = initiatives.get(request.initiative());
+        Permission open = permission.unless(!request.open(), () -> new StateMoved("problem.consultation-closed"));
+        return open.isGranted() && status != null ? status.work() : open;
+    }
+}

@@ -1,0 +1,153 @@
+package org.hito.council.body;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.hito.audit.AuditStream;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
+import org.hito.council.rule.CouncilRule;
+import org.hito.council.rule.RuleFields;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Writes the audit entries of a body: its seats, their holders and its voting rule. */
+@Component
+class BodyAuditWriter {
+
+    static final String RENAMED = "council.body-renamed";
+    static final String RETIRED = "council.body-retired";
+    static final String REINSTATED = "council.body-reinstated";
+    static final String SEAT_RENAMED = "council.seat-renamed";
+    static final String SEAT_RETIRED = "council.seat-retired";
+    static final String RETIRED_ON = "retiredOn";
+    static final String FORMER_NAMES = "formerNames";
+
+    private final AuditLog auditLog;
+
+    BodyAuditWriter(AuditLog auditLog) {
+        this.auditLog = auditLog;
+    }
+
+    void added(Body body, LocalDate from) {
+        auditLog.record(of(body.id(), "council.body-added")
+                .with("name", body.name())
+                .with("kind", body.kind().name())
+                .with(
+                        "initiative",
+                        body.initiative() == null ? null : body.initiative().toString())
+                .with("version", 1)
+                .with("from", from.toString())
+                .with("rule", RuleFields.of(body.rule())));
+    }
+
+    void renamed(Body before, String name, List<Map<String, String>> formerNames) {
+        auditLog.record(of(before.id(), RENAMED)
+                .with("name", name)
+                .with("kind", before.kind().name())
+                .with("formerName", before.name())
+                .with(FORMER_NAMES, formerNames));
+    }
+
+    void retired(Body body, LocalDate day, String grounds) {
+        auditLog.record(of(body.id(), RETIRED)
+                .with("name", body.name())
+                .with(RETIRED_ON, day.toString())
+                .with("grounds", grounds));
+    }
+
+    void reinstated(Body body) {
+        auditLog.record(of(body.id(), REINSTATED).with("name", body.name()));
+    }
+
+    void renamed(Seat before, String institution, Sector sector) {
+        auditLog.record(of(before.body(), SEAT_RENAMED)
+                .with("seat", before.id().toString())
+                .with("institution", institution)
+                .with("sector", sector.name())
+                .with("formerName", before.institution()));
+    }
+
+    void retired(Seat seat, LocalDate day, String grounds) {
+        auditLog.record(seat(seat, SEAT_RETIRED).with(RETIRED_ON, day.toString()).with("grounds", grounds));
+    }
+
+    void ruleChanged(Body body, CouncilRule before, RuleVersion next) {
+        auditLog.record(of(body.id(), "council.rule-changed")
+                .with("name", body.name())
+                .with("version", next.version())
+                .with("from", next.from().toString())
+                .changed("rule", RuleFields.of(before), RuleFields.of(next.rule())));
+    }
+
+    void added(Seat seat) {
+        auditLog.record(seat(seat, "council.seat-added")
+                .with("position", seat.position().name())
+                .with("sector", seat.sector().name())
+                .with("firm", seat.firm() == null ? null : seat.firm().toString()));
+    }
+
+    void given(Seat seat, UUID holder, LocalDate since, @Nullable FirmPost post) {
+        auditLog.record(seat(seat, "council.seat-given")
+                .with("holder", holder.toString())
+                .with("since", since.toString())
+                .with("tenure", holder.toString())
+                .with("post", post == null ? null : post.name()));
+    }
+
+    /** A tenure that ends before it began is cancelled entirely. */
+    void taken(Seat seat, BodyTable.Tenure tenure, LocalDate until) {
+        auditLog.record(seat(seat, "council.seat-taken")
+                .with("holder", tenure.holder().toString())
+                .with("since", tenure.since().toString())
+                .with("until", until.toString())
+                .with(
+                        "tenure",
+                        tenure.since().isAfter(until) ? null : tenure.holder().toString()));
+    }
+
+    void chairGiven(Seat seat, LocalDate from, UUID round) {
+        auditLog.record(seat(seat, "council.chair-elected")
+                .with("since", from.toString())
+                .with("round", round.toString()));
+    }
+
+    void chairEnded(Seat seat, LocalDate since, LocalDate until) {
+        auditLog.record(seat(seat, "council.chair-ended")
+                .with("since", since.toString())
+                .with("until", until.toString()));
+    }
+
+    void substituteGiven(Seat seat, Seat.Substitute substitute) {
+        auditLog.record(seat(seat, "council.substitute-given")
+                .with("substitute", substitute.person().toString())
+                .with("since", substitute.since().toString())
+                .with("until", text(substitute.until()))
+                .with("standIn", substitute.person().toString())
+                .with("standInUntil", text(substitute.until())));
+    }
+
+    /** A substitution that ends before it began is cancelled entirely. */
+    void substituteTaken(Seat seat, BodyTable.Tenure substitute, LocalDate until) {
+        boolean never = substitute.since().isAfter(until);
+        auditLog.record(seat(seat, "council.substitute-taken")
+                .with("substitute", substitute.holder().toString())
+                .with("since", substitute.since().toString())
+                .with("until", until.toString())
+                .with("standIn", never ? null : substitute.holder().toString())
+                .with("standInUntil", never ? null : until.toString()));
+    }
+
+    private static @Nullable String text(@Nullable LocalDate day) {
+        return day == null ? null : day.toString();
+    }
+
+    private static AuditEntry seat(Seat seat, String event) {
+        return of(seat.body(), event).with("seat", seat.id().toString()).with("institution", seat.institution());
+    }
+
+    private static AuditEntry of(UUID body, String event) {
+        return AuditEntry.of(AuditStream.body(body), event).with("body", body.toString());
+    }
+}

@@ -1,0 +1,44 @@
+package org.hito.council.body;
+
+import java.util.List;
+import java.util.Map;
+import org.hito.identity.People;
+import org.hito.identity.PersonView;
+import org.hito.identity.Role;
+import org.hito.workflow.task.AwaitedAct;
+import org.hito.workflow.task.AwaitedActs;
+import org.springframework.stereotype.Component;
+
+/** Alerts the chair and administrators to a body that has too few members for its voting rule. */
+@Component
+class UnreachableRulePendingActions implements AwaitedActs {
+
+    private final Bodies bodies;
+    private final People people;
+
+    UnreachableRulePendingActions(Bodies bodies, People people) {
+        this.bodies = bodies;
+        this.people = people;
+    }
+
+    @Override
+    public List<AwaitedAct> mine() {
+        PersonView reader = people.current();
+        return bodies.all().stream()
+                .filter(RuleReachability::dependsOnSeatCount)
+                .filter(body -> waits(body, bodies.seats(body.id()), reader))
+                .map(UnreachableRulePendingActions::line)
+                .toList();
+    }
+
+    private static boolean waits(Body body, List<Seat> seats, PersonView reader) {
+        boolean mends = reader.has(Role.ADMINISTRATOR)
+                || seats.stream().anyMatch(seat -> seat.position() == Position.CHAIR && seat.heldBy(reader.id()));
+        return mends && !RuleReachability.unreachable(body, seats).isEmpty();
+    }
+
+    private static AwaitedAct line(Body body) {
+        return new AwaitedAct(
+                "council.rule.beyond.awaited", Map.of("body", body.name()), "/bodies/" + body.id() + "#rule-title");
+    }
+}

@@ -1,0 +1,129 @@
+package org.hito.council.condition;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Objects;
+import java.util.UUID;
+import org.hito.audit.AuditStream;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Writes the audit entries of a condition, in the stream of its initiative or, if it has none, of its body. */
+@Component
+class ConditionAuditWriter {
+
+    /** The field for the time of settlement; its value is null if the condition was reopened. */
+    static final String SETTLED = "settledAt";
+
+    private final AuditLog auditLog;
+
+    ConditionAuditWriter(AuditLog auditLog) {
+        this.auditLog = auditLog;
+    }
+
+    void shown(TrackedCondition condition, TrackedCondition.Evidence evidence) {
+        auditLog.record(of(condition, "council.condition-shown")
+                .with("shown", evidence.text())
+                .with("documents", evidence.documents())
+                .with("shownAt", evidence.at().toString())
+                .with(SETTLED, null));
+    }
+
+    void met(TrackedCondition condition, Instant at) {
+        auditLog.record(settled(
+                condition, condition.lapsed() == null ? "council.condition-met" : "council.condition-met-late", at));
+    }
+
+    void sentBack(TrackedCondition condition, String grounds, LocalDate due) {
+        Instant lapsed = condition.lapsed();
+        auditLog.record(dated(condition, "council.condition-sent-back", due)
+                .with("grounds", grounds)
+                .with(SETTLED, lapsed == null ? null : lapsed.toString()));
+    }
+
+    void extended(TrackedCondition condition, String grounds, LocalDate due) {
+        auditLog.record(dated(condition, "council.condition-extended", due)
+                .with("until", due.toString())
+                .with("extensions", condition.extensions() + 1)
+                .with("grounds", grounds));
+    }
+
+    void waived(TrackedCondition condition, String grounds, Instant at) {
+        auditLog.record(settled(condition, "council.condition-waived", at).with("grounds", grounds));
+    }
+
+    void motionRequested(TrackedCondition condition, UUID item, @Nullable LocalDate until, String grounds) {
+        auditLog.record(of(condition, until == null ? "council.condition-waiver-asked" : "council.condition-time-asked")
+                .with("item", item.toString())
+                .with("until", until == null ? null : until.toString())
+                .with("grounds", grounds));
+    }
+
+    void waivedByBody(TrackedCondition condition, UUID round, String grounds, Instant at) {
+        auditLog.record(settled(condition, "council.condition-waived-by-body", at)
+                .with("grounds", grounds)
+                .with("decision", round.toString()));
+    }
+
+    void extendedByBody(TrackedCondition condition, UUID round, String grounds, LocalDate due) {
+        auditLog.record(dated(condition, "council.condition-extended-by-body", due)
+                .with("grounds", grounds)
+                .with("until", due.toString())
+                .with("decision", round.toString())
+                .with(SETTLED, null));
+    }
+
+    void lapsed(TrackedCondition condition, Instant at) {
+        auditLog.record(settled(condition, "council.condition-lapsed", at)
+                .with("due", condition.due().toString()));
+    }
+
+    void reminded(TrackedCondition condition) {
+        auditLog.record(of(condition, "council.condition-reminded")
+                .with("due", condition.due().toString()));
+    }
+
+    void overtaken(TrackedCondition condition, Instant at) {
+        auditLog.record(settled(condition, "council.condition-overtaken", at));
+    }
+
+    void reinstated(TrackedCondition condition) {
+        auditLog.record(of(condition, "council.condition-reinstated")
+                .with(SETTLED, Objects.toString(condition.lapsed(), null)));
+    }
+
+    void dropped(TrackedCondition condition, Instant at) {
+        auditLog.record(settled(condition, "council.condition-dropped", at));
+    }
+
+    /** Records that the due date moved by the time the initiative was on hold. */
+    void moved(TrackedCondition condition, LocalDate due) {
+        auditLog.record(dated(condition, "council.condition-moved", due).with("until", due.toString()));
+    }
+
+    /** Records that the condition has a new owner. */
+    void reassigned(TrackedCondition condition, UUID owner) {
+        auditLog.record(of(condition, "council.condition-handed-on").with("owner", owner.toString()));
+    }
+
+    private static AuditEntry settled(TrackedCondition condition, String event, Instant at) {
+        return of(condition, event).with(SETTLED, at.toString());
+    }
+
+    private static AuditEntry dated(TrackedCondition condition, String event, LocalDate due) {
+        AuditEntry entry = of(condition, event);
+        return due.equals(condition.due())
+                ? entry
+                : entry.changed("due", condition.due().toString(), due.toString());
+    }
+
+    private static AuditEntry of(TrackedCondition condition, String event) {
+        AuditStream stream = AuditStream.initiativeOrBody(condition.initiative(), condition.body());
+        return AuditEntry.of(stream, event)
+                .with("condition", condition.id().toString())
+                .with("round", condition.round().toString())
+                .with("text", condition.text());
+    }
+}

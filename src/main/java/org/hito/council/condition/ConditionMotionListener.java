@@ -1,0 +1,73 @@
+package org.hito.council.condition;
+
+import java.time.LocalDate;
+import org.hito.council.item.ItemKind;
+import org.hito.council.round.RoundClosed;
+import org.hito.council.rule.Outcome;
+import org.springframework.context.event.EventListener;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/**
+ * Waives or extends a condition when its body approves the motion to do so. Does nothing for any other outcome, or if the
+ * condition has ended in the meantime.
+ */
+@Component
+public class ConditionMotionListener {
+
+    private final ConditionTable table;
+    private final ConditionMotions motions;
+    private final ConditionProcess token;
+    private final ConditionAuditWriter auditLog;
+    private final ConditionDates dates;
+    private final LapseCleanup lapseCleanup;
+
+    ConditionMotionListener(
+            ConditionTable table,
+            ConditionMotions motions,
+            ConditionProcess token,
+            ConditionAuditWriter auditLog,
+            ConditionDates dates,
+            LapseCleanup lapseCleanup) {
+        this.table = table;
+        this.motions = motions;
+        this.token = token;
+        this.auditLog = auditLog;
+        this.dates = dates;
+        this.lapseCleanup = lapseCleanup;
+    }
+
+    @EventListener
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void on(RoundClosed event) {
+        if (event.kind() == ItemKind.CONDITION) {
+            motions.find(event.item()).ifPresent(motion -> {
+                motions.settle(event.item(), event.at());
+                if (event.outcome() == Outcome.APPROVED || event.outcome() == Outcome.APPROVED_WITH_CONDITIONS) {
+                    applyMotion(motion, event);
+                }
+            });
+        }
+    }
+
+    private void applyMotion(ConditionMotions.Motion motion, RoundClosed event) {
+        TrackedCondition condition = table.lock(motion.condition());
+        LocalDate until = motion.until();
+        if (!condition.asked()) {
+            return;
+        }
+        if (until == null) {
+            table.settle(condition.id(), ConditionStatus.WAIVED, null, motion.grounds(), event.at());
+            auditLog.waivedByBody(condition, event.round(), motion.grounds(), event.at());
+            lapseCleanup.clear(condition);
+            token.settled(condition.id());
+        } else if (dates.extendsDeadline(condition, until)) {
+            table.extended(condition.id(), motion.grounds(), until);
+            table.revived(condition.id());
+            auditLog.extendedByBody(condition, event.round(), motion.grounds(), until);
+            lapseCleanup.clear(condition);
+            token.dueMoved(condition.id(), until);
+        }
+    }
+}

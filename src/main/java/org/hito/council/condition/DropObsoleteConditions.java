@@ -1,0 +1,45 @@
+package org.hito.council.condition;
+
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.UUID;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/** Drops conditions that are obsolete because their subject was decided again or has ended. */
+@Component
+public class DropObsoleteConditions {
+
+    private final ConditionTable table;
+    private final ConditionProcess token;
+    private final ConditionAuditWriter auditLog;
+    private final Clock clock;
+
+    DropObsoleteConditions(ConditionTable table, ConditionProcess token, ConditionAuditWriter auditLog, Clock clock) {
+        this.table = table;
+        this.token = token;
+        this.auditLog = auditLog;
+        this.clock = clock;
+    }
+
+    /** Drops the lapsed conditions of these matters, because the body has decided again. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void dropLapsed(Collection<UUID> items) {
+        table.lockOutstandingOf(items).stream().filter(it -> it.lapsed() != null).forEach(this::drop);
+    }
+
+    /** Drops all outstanding conditions of these matters, because their subject has ended. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void dropAll(Collection<UUID> items) {
+        table.lockOutstandingOf(items).forEach(this::drop);
+    }
+
+    private void drop(TrackedCondition condition) {
+        Instant now = clock.instant();
+        table.settle(condition.id(), ConditionStatus.DROPPED, null, null, now);
+        auditLog.overtaken(condition, now);
+        token.settled(condition.id());
+    }
+}

@@ -1,0 +1,126 @@
+package org.hito.council.condition;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.None;
+import org.hito.command.ReasonAndDateRequest;
+import org.hito.council.item.Item;
+import org.hito.council.item.ItemKind;
+import org.hito.council.item.Question;
+import org.hito.council.round.AgendaItems;
+import org.hito.council.round.OpenItem;
+import org.hito.council.round.RoundList;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+import org.hito.platform.web.Moments;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.core.annotation.Order;
+import org.springframework.dao.DuplicateKeyException;
+
+/**
+ * Asks the body to waive one of its conditions or, if the input has a date, to extend it. The request is a new item, which is voted
+ * on in writing or at a session. The condition's owner counts as its submitter and so does not vote on it.
+ */
+@Order(3)
+@CommandRoute(
+        name = "ask-body-about-condition",
+        summary = "Ask the body to waive or extend a condition",
+        page = "/conditions/{id}/ask",
+        operation = "condition_ask",
+        optionalBody = true,
+        may = "ask",
+        notice = "council.condition.asked")
+public class ProposeConditionMotion implements InputCommand<ConditionContext, ReasonAndDateRequest, None> {
+
+    private final ConditionMotions motions;
+    private final ConditionAuditWriter auditLog;
+    private final OpenItem openItem;
+    private final AgendaItems items;
+    private final RoundList rounds;
+    private final ConditionDates dates;
+    private final Moments moments;
+    private final MessageSource texts;
+
+    ProposeConditionMotion(
+            ConditionMotions motions,
+            ConditionAuditWriter auditLog,
+            OpenItem openItem,
+            AgendaItems items,
+            RoundList rounds,
+            ConditionDates dates,
+            Moments moments,
+            MessageSource texts) {
+        this.motions = motions;
+        this.auditLog = auditLog;
+        this.openItem = openItem;
+        this.items = items;
+        this.rounds = rounds;
+        this.dates = dates;
+        this.moments = moments;
+        this.texts = texts;
+    }
+
+    @Override
+    public Permission permission(ConditionContext context) {
+        return context.standing().asParty(context.condition());
+    }
+
+    @Override
+    public Permission precondition(ConditionContext context) {
+        TrackedCondition condition = context.condition();
+        return context.standing()
+                .whilePending(condition)
+                .unless(condition.motion() != null, () -> StateMoved.slip("problem.condition-before-body"));
+    }
+
+    @Override
+    public None execute(ConditionContext context, ReasonAndDateRequest input, InputCheck check) {
+        LocalDate until = check.optionalDay("until", input.until());
+        String grounds = check.grounds(input.grounds());
+        check.validate();
+        TrackedCondition condition = context.condition();
+        if (until != null && !dates.extendsDeadline(condition, until)) {
+            throw StateMoved.slip("problem.not-an-extension");
+        }
+        UUID item = openItem.execute(question(condition, until, grounds));
+        try {
+            motions.add(item, condition.id(), until, grounds);
+        } catch (DuplicateKeyException already) {
+            throw StateMoved.slip("problem.condition-before-body");
+        }
+        auditLog.motionRequested(condition, item, until, grounds);
+        items.toWrittenVote(List.of(item));
+        return None.NONE;
+    }
+
+    private Question question(TrackedCondition condition, @Nullable LocalDate until, String grounds) {
+        Item approved = rounds.last(condition.item()).orElseThrow().item();
+        String late = condition.lapsed() == null ? "" : ".lapsed";
+        return new Question(
+                condition.body(),
+                ItemKind.CONDITION,
+                condition.initiative(),
+                null,
+                1,
+                say(until == null ? "waiver" : "time", condition.title()),
+                say(
+                        (until == null ? "waiver.text" : "time.text") + late,
+                        condition.text(),
+                        moments.day(condition.due()),
+                        until == null ? "" : moments.day(until),
+                        grounds),
+                List.of(),
+                approved.parties(),
+                condition.owner());
+    }
+
+    private String say(String key, Object... args) {
+        return texts.getMessage("council.condition.motion." + key, args, LocaleContextHolder.getLocale());
+    }
+}

@@ -1,0 +1,47 @@
+package org.hito.council.condition;
+
+import java.util.UUID;
+import org.hito.initiative.Successors;
+import org.hito.initiative.TeamChanged;
+import org.springframework.context.event.EventListener;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/** Reassigns open conditions to the successor when an initiative's director or team changes. */
+@Component
+public class ReassignConditions {
+
+    private final ConditionTable table;
+    private final ConditionProcess token;
+    private final ConditionAuditWriter auditLog;
+    private final Successors successors;
+
+    ReassignConditions(ConditionTable table, ConditionProcess token, ConditionAuditWriter auditLog, Successors successors) {
+        this.table = table;
+        this.token = token;
+        this.auditLog = auditLog;
+        this.successors = successors;
+    }
+
+    /** The open conditions of a person who leaves the team go to their successor. */
+    @EventListener
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void on(TeamChanged change) {
+        successors
+                .in(change.initiative(), change.successor(), role -> true)
+                .filter(it -> !it.remaining().contains(change.person()))
+                .ifPresent(it -> execute(change.initiative(), change.person(), it.person()));
+    }
+
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void execute(UUID initiative, UUID from, UUID to) {
+        table.lockOutstanding(initiative).stream()
+                .filter(it -> it.owner().equals(from))
+                .forEach(it -> {
+                    table.updateOwner(it.id(), to);
+                    auditLog.reassigned(it, to);
+                    token.reassign(it.id(), from, to);
+                });
+    }
+}

@@ -1,0 +1,42 @@
+package org.hito.council.election;
+
+import org.hito.council.body.GiveChair;
+import org.hito.council.round.ChairCandidates;
+import org.hito.council.round.Round;
+import org.hito.council.round.RoundClosed;
+import org.hito.council.round.RoundList;
+import org.hito.council.rule.ChoiceCount;
+import org.hito.platform.CommunityCalendar;
+import org.springframework.context.event.EventListener;
+import org.springframework.stereotype.Component;
+
+/**
+ * Gives the chair to the winner of an election, from the date named in the matter. That date is never before the day after
+ * the decision, so the chair who opened a session also closes it.
+ */
+@Component
+class ChairElectionListener {
+
+    private final RoundList rounds;
+    private final GiveChair giveChair;
+    private final CommunityCalendar calendar;
+    private final ChairCandidates candidates;
+
+    ChairElectionListener(RoundList rounds, GiveChair giveChair, CommunityCalendar calendar, ChairCandidates candidates) {
+        this.rounds = rounds;
+        this.giveChair = giveChair;
+        this.calendar = calendar;
+        this.candidates = candidates;
+    }
+
+    @EventListener
+    void on(RoundClosed event) {
+        Round round = rounds.get(event.round());
+        ChoiceCount count = round.choice();
+        if (count != null) {
+            count.chair(calendar.today()).ifPresent(it -> candidates
+                    .seatOf(round.item(), it.candidate())
+                    .ifPresent(seat -> giveChair.execute(seat, it.from(), round.id())));
+        }
+    }
+}

@@ -1,0 +1,27 @@
+package org.hito.council.item;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Renders {@link FrozenDocuments} outside their module, in the same way as the module's own pages. */
+public interface FrozenDocumentRenderer {
+
+    /**
+     * @param lead a short description, or null
+     * @param fragment the template fragment that renders the view
+     * @param files the files that were submitted with the document
+     */
+    record RenderedDocument(@Nullable String lead, String fragment, Object view, List<File> files) {}
+
+    /** @param use the purpose for which it was attached */
+    record File(UUID id, String name, String use) {}
+
+    /**
+     * Returns empty for another module's document.
+     *
+     * @param path the document's URL path
+     */
+    Optional<RenderedDocument> read(String path);
+}

@@ -1,0 +1,79 @@
+package org.hito.council.minutes;
+
+import static org.hito.audit.record.ReadRule.READERS;
+import static org.hito.audit.record.RetentionClass.DECISIONS;
+
+import java.util.List;
+import java.util.Set;
+import org.hito.audit.Comparison;
+import org.hito.audit.Comparison.Match;
+import org.hito.audit.Comparison.Rows;
+import org.hito.audit.record.PageContent;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
+import org.hito.audit.record.AuditedRows;
+import org.springframework.stereotype.Component;
+
+/** Declares the record type of the action items agreed in sessions. */
+@Component
+class ActionItemRecords implements RecordDeclaration {
+
+    private static final String KIND = "agreed-task";
+    private static final String TASK = "task";
+    private static final String DROPPED = "council.task-dropped";
+    private static final String REPORTED = "council.task-reported";
+
+    private final AuditedRows rows;
+
+    ActionItemRecords(AuditedRows rows) {
+        this.rows = rows;
+    }
+
+    @Override
+    public List<RecordType<?>> recordTypes() {
+        return List.of(RecordType.of("agreed-task", "council_agreed_task")
+                .readableBy(READERS)
+                .events("council.task-agreed", "council.task-dropped", "council.task-reported")
+                .processes(READERS, "agreed-task")
+                .retainedAs(DECISIONS)
+                .shownOn(PageContent.list("/minutes", "agreed-task"))
+                .comparedBy(this::comparisons));
+    }
+
+    private List<Comparison> comparisons() {
+        return List.of(
+                new Comparison(
+                                KIND,
+                                Set.of("council.task-agreed"),
+                                List.of(TASK),
+                                List.of("text", "due", "agreedAt", "person", "name"),
+                                Match.LAST,
+                                tasks("text, due, agreed_at AS \"agreedAt\", person, name"))
+                        .since("agreedAt"),
+                new Comparison(
+                                KIND,
+                                Set.of(REPORTED, DROPPED),
+                                List.of(TASK),
+                                List.of(ActionItemAuditWriter.SETTLED),
+                                Match.COPY,
+                                tasks("settled_at AS \"" + ActionItemAuditWriter.SETTLED + "\""))
+                        .since(ActionItemAuditWriter.SETTLED)
+                        .alwaysEntered(),
+                new Comparison(
+                        KIND,
+                        Set.of(REPORTED, DROPPED),
+                        List.of(TASK),
+                        List.of("agreedStatus"),
+                        Match.COPY,
+                        tasks("nullif(status, 'OPEN') AS \"agreedStatus\""),
+                        (event, status) -> event.equals(DROPPED) ? AgreedStatus.DROPPED.name() : status),
+                new Comparison(KIND, Set.of(REPORTED), List.of(TASK), List.of("told"), Match.COPY, tasks("told")));
+    }
+
+    private Rows tasks(String values) {
+        return rows.of(
+                "/minutes/{id}",
+                "minutes",
+                "SELECT id AS task, minutes, body, " + values + " FROM council_agreed_task");
+    }
+}

@@ -1,0 +1,55 @@
+package org.hito.council.minutes;
+
+import java.util.List;
+import java.util.Map;
+import org.hito.command.Commands;
+import org.hito.platform.CurrentActor;
+import org.hito.workflow.task.AwaitedAct;
+import org.hito.workflow.task.AwaitedActs;
+import org.springframework.stereotype.Component;
+
+/** Lists unanswered comments on draft minutes as pending actions for their editors. */
+@Component
+class CommentsPendingActions implements AwaitedActs {
+
+    private final CommentTable table;
+    private final MinutesList list;
+    private final CurrentActor currentActor;
+    private final MinutesContext.Loader contexts;
+    private final Commands commands;
+
+    CommentsPendingActions(
+            CommentTable table,
+            MinutesList list,
+            CurrentActor currentActor,
+            MinutesContext.Loader contexts,
+            Commands commands) {
+        this.table = table;
+        this.list = list;
+        this.currentActor = currentActor;
+        this.contexts = contexts;
+        this.commands = commands;
+    }
+
+    @Override
+    public List<AwaitedAct> mine() {
+        return table.unanswered(currentActor.person()).stream()
+                .flatMap(it -> list.find(it.minutes()).stream()
+                        .filter(minutes -> commands.permits(EditMinutesPoint.class, contexts.of(minutes)))
+                        .map(minutes -> line(minutes, it.comments())))
+                .toList();
+    }
+
+    private static AwaitedAct line(Minutes minutes, int comments) {
+        return new AwaitedAct(
+                "council.draft.comments-awaited",
+                Map.of(
+                        "comments",
+                        String.valueOf(comments),
+                        "number",
+                        String.valueOf(minutes.number()),
+                        "body",
+                        minutes.spanish().body()),
+                "/minutes/" + minutes.id() + "/draft");
+    }
+}

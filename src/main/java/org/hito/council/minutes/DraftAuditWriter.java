@@ -1,0 +1,33 @@
+package org.hito.council.minutes;
+
+import java.time.LocalDate;
+import org.hito.audit.AuditStream;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
+import org.springframework.stereotype.Component;
+
+/** Writes the audit entries for sharing and commenting on draft minutes. */
+@Component
+class DraftAuditWriter {
+
+    private final AuditLog auditLog;
+
+    DraftAuditWriter(AuditLog auditLog) {
+        this.auditLog = auditLog;
+    }
+
+    void shared(Minutes minutes, LocalDate until) {
+        auditLog.record(of(minutes, "council.minutes-shared").with("until", until.toString()));
+    }
+
+    void commented(Minutes minutes, int point, String text) {
+        auditLog.record(
+                of(minutes, "council.minutes-commented").with("point", point).with("text", text));
+    }
+
+    private static AuditEntry of(Minutes minutes, String event) {
+        return AuditEntry.of(AuditStream.body(minutes.body()), event)
+                .with("minutes", minutes.id().toString())
+                .with("number", minutes.number());
+    }
+}

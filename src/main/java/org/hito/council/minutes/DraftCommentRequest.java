@@ -1,0 +1,17 @@
+package org.hito.council.minutes;
+
+import com.fasterxml.jackson.annotation.JsonAnySetter;
+import io.swagger.v3.oas.annotations.media.Schema;
+import java.util.Map;
+import org.hito.command.ExtraKeys;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A member's comment on a point of a draft.
+ *
+ * @param others unknown keys, which are rejected
+ */
+@Schema(name = "SentComment")
+public record DraftCommentRequest(
+        @Nullable String text, @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
+        implements ExtraKeys {}

@@ -1,0 +1,47 @@
+package org.hito.council.minutes;
+
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.hito.council.minutes.MinutesText.Part;
+import org.springframework.context.event.EventListener;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/** Stores the generated text of newly drafted minutes, as the fixed base to which the editors' text is added. */
+@Component
+class DraftInitialiser {
+
+    private final MinutesList minutes;
+    private final CanonicalText canonical;
+    private final DraftTable table;
+
+    DraftInitialiser(MinutesList minutes, CanonicalText canonical, DraftTable table) {
+        this.minutes = minutes;
+        this.canonical = canonical;
+        this.table = table;
+    }
+
+    @EventListener
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void on(MinutesDrafted event) {
+        minutes.find(event.minutes())
+                .filter(it -> it.corrects() == null && !table.has(it.id()))
+                .ifPresent(this::begin);
+    }
+
+    private void begin(Minutes drafted) {
+        UUID id = drafted.id();
+        table.begin(
+                id,
+                canonical.write(new CanonicalText.Bilingual(drafted.spanish(), drafted.english())),
+                Stream.concat(
+                                drafted.spanish().parts().stream()
+                                        .map(Part::point)
+                                        .filter(Objects::nonNull)
+                                        .distinct(),
+                                Stream.of(DraftPoint.BESIDE))
+                        .toList());
+    }
+}

@@ -1,0 +1,329 @@
+package org.hito.council.minutes;
+
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.hito.audit.AuditStream;
+import org.hito.audit.ChangeLog;
+import org.hito.command.CommandRoute;
+import org.hito.command.Edit;
+import org.hito.command.FormVersion;
+import org.hito.command.Redirect;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
+import org.hito.council.body.Bodies;
+import org.hito.form.FieldError;
+import org.hito.form.FormOption;
+import org.hito.identity.People;
+import org.hito.identity.PersonView;
+import org.hito.platform.CurrentActor;
+import org.hito.platform.Ids;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+import org.hito.workflow.task.Answers;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
+import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.StartDrafts;
+import org.hito.workflow.task.StartFormPage.Around;
+import org.hito.workflow.task.TaskForms.Handed;
+import org.hito.workflow.task.Topic;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.core.annotation.Order;
+import org.springframework.ui.Model;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The chair or the secretary edits a point of the draft: its title, the discussion and the agreed tasks. Someone
+ * else's newer wording is never overwritten unread.
+ */
+@Order(4)
+@CommandRoute(
+        name = "word-point",
+        summary = "Edit a point of draft minutes; `over` is the id of the version that you read",
+        page = "/minutes/{id}/points/{number:int}",
+        operation = "draft_word",
+        query = "over",
+        may = "word",
+        notice = "council.draft.worded")
+@CommandForm(title = "council.draft.word")
+public class EditMinutesPoint
+        implements FormCommand<MinutesContext, DraftId>, SubjectLoader<MinutesContext>, Edit<MinutesContext> {
+
+    private static final String BY_POINT_ID = "byPointId";
+    private static final String RECOMMENDATIONS = "recommendations";
+
+    private final StartDrafts drafts;
+    private final MinutesDraftService desk;
+    private final DraftTable table;
+    private final SyncActionItems agree;
+    private final ActionItemAssignees people;
+    private final People accounts;
+    private final JsonMapper json;
+    private final MinutesContext.Loader loader;
+    private final PointComments comments;
+    private final CurrentActor currentActor;
+    private final Clock clock;
+    private final Bodies bodies;
+    private final RecusedMembers recused;
+
+    EditMinutesPoint(
+            StartDrafts drafts,
+            MinutesDraftService desk,
+            DraftTable table,
+            SyncActionItems agree,
+            ActionItemAssignees people,
+            People accounts,
+            JsonMapper json,
+            MinutesContext.Loader loader,
+            PointComments comments,
+            CurrentActor currentActor,
+            Clock clock,
+            Bodies bodies,
+            RecusedMembers recused) {
+        this.drafts = drafts;
+        this.desk = desk;
+        this.table = table;
+        this.agree = agree;
+        this.people = people;
+        this.accounts = accounts;
+        this.json = json;
+        this.loader = loader;
+        this.comments = comments;
+        this.currentActor = currentActor;
+        this.clock = clock;
+        this.bodies = bodies;
+        this.recused = recused;
+    }
+
+    @Override
+    public MinutesContext find(Target target) {
+        return loader.find(resolve(target));
+    }
+
+    @Override
+    public MinutesContext lock(Target target) {
+        return loader.lock(resolve(target));
+    }
+
+    /** The form API identifies a point by its own id, the other routes by minutes and number. */
+    private Target resolve(Target target) {
+        if (!target.text("number").isEmpty()) {
+            return target;
+        }
+        DraftPoint point = desk.point(target.id("problem.point-not-found"));
+        return Target.of(point.minutes()).with("number", point.number()).with(BY_POINT_ID, true);
+    }
+
+    @Override
+    public String page(MinutesContext context) {
+        return loader.page(context) + "/draft";
+    }
+
+    @Override
+    public String title(MinutesContext context) {
+        return context.minutes()
+                .in(LocaleContextHolder.getLocale().getLanguage())
+                .title();
+    }
+
+    @Override
+    public Permission permission(MinutesContext context) {
+        return context.editor();
+    }
+
+    @Override
+    public ChangeLog changes(MinutesContext context) {
+        return ChangeLog.of(AuditStream.body(context.minutes().body()), "council.minutes-worded")
+                .about(context.minutes().id(), context.pointNumber());
+    }
+
+    @Override
+    public boolean isStored(MinutesContext context) {
+        return desk.point(context).wording() != null;
+    }
+
+    @Override
+    public Permission precondition(MinutesContext context) {
+        return desk.editable(context);
+    }
+
+    @Override
+    public FormPrefill prefill(MinutesContext context) {
+        DraftPoint point = desk.point(context);
+        ObjectNode data = json.createObjectNode().put("title", desk.localisedTitle(point, LocaleContextHolder.getLocale()));
+        if (point.wording() != null) {
+            data.put("discussed", point.wording().discussed());
+            if (!point.wording().recommendations().isEmpty()) {
+                data.put(RECOMMENDATIONS, point.wording().recommendations());
+            }
+        }
+        List<PersonView> all = people.of(context.minutes());
+        Map<UUID, String> usernames = all.stream().collect(Collectors.toMap(PersonView::id, PersonView::username));
+        ArrayNode tasks = data.putArray("tasks");
+        agree.of(point.minutes()).stream()
+                .filter(it -> it.point() == point.number())
+                .map(ActionItem::what)
+                .forEach(it -> tasks.add(row(it, usernames)));
+        return new FormPrefill(
+                data,
+                Map.of(
+                        "people",
+                        all.stream()
+                                .map(it -> new FormOption(it.username(), it.displayName()))
+                                .toList()));
+    }
+
+    /** Each wording has its own saved draft. The form API takes the wording from the topic that its caller sends. */
+    @Override
+    public Handed adjust(Handed complete, MinutesContext context) {
+        Handed form = bodies.get(context.minutes().body()).advisory()
+                ? complete
+                : complete.offering(complete.schema().without(RECOMMENDATIONS));
+        if (context.target().variables().containsKey(BY_POINT_ID)) {
+            return form;
+        }
+        DraftPoint point = desk.point(context);
+        return form.on(new Topic(point.id(), point.wordingId()));
+    }
+
+    /** Resumes a saved draft, even if someone else has edited the point since. */
+    @Override
+    public Handed preselect(Handed form, MinutesContext context, Target target) {
+        return forEachWording(desk.point(context), form)
+                .filter(it -> drafts.find(it).isPresent())
+                .findFirst()
+                .orElse(form);
+    }
+
+    /** Shows the comments on the point and who is recused from it. After a conflict, the page also shows the current wording. */
+    @Override
+    public Around layout(Around standard, MinutesContext context, Model model) {
+        DraftPoint point = desk.point(context);
+        model.addAttribute("before", "council/draft :: said");
+        model.addAttribute("said", comments.on(point));
+        model.addAttribute("recused", String.join(", ", recused.names(context.minutes(), point.number())));
+        if (point.wording() != null) {
+            model.addAttribute("beside", "council/draft :: theirs");
+            model.addAttribute("theirs", point.wording());
+        }
+        return standard.about(desk.localisedTitle(point, LocaleContextHolder.getLocale()));
+    }
+
+    @Override
+    public DraftId execute(MinutesContext context, FormInput input) {
+        WordPointForm form = input.validate(WordPointForm.class, EditMinutesPoint::wrong);
+        DraftPoint point = desk.point(context);
+        DraftPoint.Wording last = point.wording();
+        // A form with a version has been checked field by field already.
+        if (last != null && FormVersion.sent().isEmpty() && !last.id().equals(wordingRead(context.target()))) {
+            String author = accounts.find(last.by())
+                    .map(PersonView::displayName)
+                    .orElse(last.by().toString());
+            throw StateMoved.slip("problem.point-worded-meanwhile", author);
+        }
+        save(context.minutes(), point, form);
+        forEachWording(point, input.form()).forEach(drafts::drop);
+        return new DraftId(point.minutes());
+    }
+
+    @Override
+    public Redirect redirect(MinutesContext context, DraftId result, Redirect standard) {
+        return standard.to(standard.path() + "#point-" + context.pointNumber());
+    }
+
+    private void save(Minutes minutes, DraftPoint point, WordPointForm form) {
+        String title = desk.titleToStore(point, form.title().strip());
+        String discussed = Objects.requireNonNullElse(form.discussed(), "").strip();
+        String recommendations = Objects.requireNonNullElse(form.recommendations(), "")
+                .lines()
+                .map(String::strip)
+                .filter(line -> !line.isEmpty())
+                .collect(Collectors.joining("\n"));
+        List<WordPointForm.Row> rows = Objects.requireNonNullElse(form.tasks(), List.of());
+        boolean tasksChanged = agree.execute(
+                minutes, point.number(), rows.stream().map(this::agreed).toList());
+        DraftPoint.Wording last = point.wording();
+        boolean same = title.equals(desk.title(point))
+                && discussed.equals(last == null ? "" : last.discussed())
+                && recommendations.equals(last == null ? "" : last.recommendations());
+        // Saving an unchanged text still counts as an answer to open comments.
+        if (!tasksChanged && same && !hasOpenComments(point)) {
+            return;
+        }
+        table.addWording(
+                point.id(),
+                new DraftPoint.Wording(
+                        UUID.randomUUID(),
+                        last == null ? 1 : last.ordinal() + 1,
+                        title,
+                        discussed,
+                        recommendations,
+                        currentActor.person(),
+                        clock.instant()));
+        desk.rebuild(
+                minutes,
+                RewordMinutes.Change.WORDED,
+                Map.of("point", point.number(), "title", title, "text", discussed, RECOMMENDATIONS, recommendations));
+    }
+
+    private boolean hasOpenComments(DraftPoint point) {
+        return desk.comments(point.minutes()).stream()
+                .anyMatch(it -> it.point().equals(point.id()) && !it.answered(point));
+    }
+
+    /** The id of the wording that the user had read. The API sends it as {@code over}, the page in the form's topic. */
+    private static @Nullable UUID wordingRead(Target target) {
+        String over = target.parameter("over");
+        return over == null
+                ? Topic.of(Objects.requireNonNullElse(target.parameter("_topic"), ""))
+                        .chosen()
+                : Ids.find(over).orElse(null);
+    }
+
+    /** The form for each wording of the point, newest first, and then for the point before its first wording. */
+    private Stream<Handed> forEachWording(DraftPoint point, Handed form) {
+        return Stream.concat(
+                table.wordings(point.id()).stream().map(it -> form.on(new Topic(point.id(), it))),
+                Stream.of(form.on(new Topic(point.id(), null))));
+    }
+
+    private ObjectNode row(ActionItemDetails it, Map<UUID, String> usernames) {
+        ObjectNode row = json.createObjectNode()
+                .put("text", it.text())
+                .put("until", it.until().toString());
+        return it.person() == null ? row.put("name", it.name()) : row.put("person", usernames.get(it.person()));
+    }
+
+    /** Each task needs either a user or the name of someone without an account. */
+    private static List<FieldError> wrong(Answers answers) {
+        List<Answers> rows = answers.rows("tasks");
+        return IntStream.range(0, rows.size())
+                .filter(i ->
+                        rows.get(i).text("name").filter(it -> !it.isBlank()).isPresent()
+                                == rows.get(i).text("person").isPresent())
+                .mapToObj(i -> new FieldError("tasks[" + i + "].person", "option", Map.of("kind", "either")))
+                .toList();
+    }
+
+    private ActionItemDetails agreed(WordPointForm.Row row) {
+        return new ActionItemDetails(
+                row.text().strip(),
+                row.person() == null
+                        ? null
+                        : accounts.findByUsername(row.person())
+                                .map(PersonView::id)
+                                .orElseThrow(),
+                row.named() ? String.valueOf(row.name()).strip() : null,
+                row.until());
+    }
+}

@@ -1,0 +1,22 @@
+package org.hito.council.minutes;
+
+import java.util.List;
+import java.util.UUID;
+import org.hito.council.item.AllowedVotes;
+import org.springframework.stereotype.Component;
+
+/** Limits a vote on minutes to approving, returning or abstaining. Minutes cannot be rejected or approved with conditions. */
+@Component
+class MinutesAllowedVotes implements AllowedVotes {
+
+    private final MinutesApprovalTable points;
+
+    MinutesAllowedVotes(MinutesApprovalTable points) {
+        this.points = points;
+    }
+
+    @Override
+    public boolean isPlain(UUID item) {
+        return !points.among(List.of(item)).isEmpty();
+    }
+}

@@ -1,0 +1,131 @@
+package org.hito.council.minutes;
+
+import java.util.Map;
+import java.util.UUID;
+import org.hito.audit.AuditStream;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
+import org.hito.platform.CurrentActor;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Writes the audit entries of minutes, in the stream of their body. */
+@Component
+class MinutesAuditWriter {
+
+    static final String DRAFTED = "council.minutes-drafted";
+    static final String APPROVED = "council.minutes-approved";
+
+    /** Approved by a vote of the body. */
+    static final String CARRIED = "council.minutes-carried";
+
+    static final String CLOSED = "council.minutes-closed";
+    static final String SIGNERS_CHANGED = "council.minutes-signers-changed";
+
+    private final AuditLog auditLog;
+    private final CurrentActor currentActor;
+
+    MinutesAuditWriter(AuditLog auditLog, CurrentActor currentActor) {
+        this.auditLog = auditLog;
+        this.currentActor = currentActor;
+    }
+
+    /** Minutes are generated, so the entry's author is the process. */
+    void drafted(Minutes minutes, String digestOfCopy) {
+        currentActor.asProcess(() -> {
+            auditLog.record(of(minutes, DRAFTED)
+                    .with("session", text(minutes.session()))
+                    .with("digest", minutes.digest())
+                    .with("digestOfCopy", digestOfCopy)
+                    .with("tookPlaceAt", minutes.about().toString())
+                    .with("draftedAt", minutes.draftedAt().toString())
+                    .with("chair", minutes.chair().toString())
+                    .with("secretary", minutes.secretary().toString()));
+            return minutes;
+        });
+    }
+
+    /** Records that a user requested the minutes of a written vote. */
+    void writtenVoteDrafted(Minutes minutes, String title) {
+        auditLog.record(of(minutes, "council.vote-told")
+                .with("round", text(minutes.round()))
+                .with("title", title));
+    }
+
+    /** Records additional minutes, written by the current user, and links them to the minutes that they correct. */
+    void corrected(Minutes minutes, Minutes.Link corrects, String words, String digestOfCopy) {
+        auditLog.record(of(minutes, "council.minutes-corrected")
+                .with("corrects", corrects.id().toString())
+                .with("corrected", corrects.number())
+                .with("text", words));
+        auditLog.record(of(minutes, DRAFTED)
+                .with("corrects", corrects.id().toString())
+                .with("digest", minutes.digest())
+                .with("digestOfCopy", digestOfCopy)
+                .with("tookPlaceAt", minutes.about().toString())
+                .with("draftedAt", minutes.draftedAt().toString())
+                .with("chair", minutes.chair().toString())
+                .with("secretary", minutes.secretary().toString()));
+    }
+
+    /** Records that the text of the draft changed. */
+    void reworded(
+            Minutes minutes,
+            RewordMinutes.Change change,
+            Map<String, @Nullable Object> told,
+            String digest,
+            String digestOfCopy) {
+        AuditEntry entry = of(minutes, change.event());
+        for (var it : told.entrySet()) {
+            entry = entry.with(it.getKey(), it.getValue());
+        }
+        auditLog.record(entry.with("digest", digest).with("digestOfCopy", digestOfCopy));
+    }
+
+    void signersChanged(Minutes minutes, UUID chair, UUID secretary) {
+        auditLog.record(
+                of(minutes, SIGNERS_CHANGED).with("chair", chair.toString()).with("secretary", secretary.toString()));
+    }
+
+    void approved(Minutes minutes, Minutes.Approval approval) {
+        auditLog.record(of(minutes, approval.round() == null ? APPROVED : CARRIED)
+                .with("digest", minutes.digest())
+                .with("approvedAt", approval.at().toString())
+                .with("approvedBy", approval.by().toString()));
+    }
+
+    void signed(Minutes minutes, Minutes.Signature signature) {
+        auditLog.record(of(minutes, "council.minutes-signed")
+                .with("signsAs", signature.as().name())
+                .with("statement", signature.statement())
+                .with("identityCheck", signature.identity().method().name())
+                .with("provider", signature.identity().provider())
+                .with("signedAt", signature.at().toString())
+                .with("digest", minutes.digest()));
+    }
+
+    /**
+     * @param checkpoint as it is printed in the PDF
+     * @param spanish SHA-256 of the Spanish PDF, in hex
+     */
+    void closed(Minutes minutes, String checkpoint, String spanish, String english) {
+        auditLog.record(of(minutes, CLOSED)
+                .with("checkpoint", checkpoint)
+                .with("paper", spanish)
+                .with("paperOfCopy", english));
+    }
+
+    void wrongPassword(Minutes minutes) {
+        auditLog.record(of(minutes, "council.minutes-signature-refused"));
+    }
+
+    private static AuditEntry of(Minutes minutes, String event) {
+        return AuditEntry.of(AuditStream.body(minutes.body()), event)
+                .with("minutes", minutes.id().toString())
+                .with("number", minutes.number());
+    }
+
+    private static @Nullable String text(@Nullable UUID id) {
+        return id == null ? null : id.toString();
+    }
+}

@@ -1,0 +1,56 @@
+package org.hito.council.minutes;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.hito.command.Commands;
+import org.hito.workflow.task.AwaitedAct;
+import org.hito.workflow.task.AwaitedActs;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Lists the minutes that the current user has to approve or sign, as pending actions. */
+@Component
+class MinutesPendingActions implements AwaitedActs {
+
+    private final JdbcClient jdbc;
+    private final MinutesTable table;
+    private final MinutesContext.Loader contexts;
+    private final Commands commands;
+
+    MinutesPendingActions(JdbcClient jdbc, MinutesTable table, MinutesContext.Loader contexts, Commands commands) {
+        this.jdbc = jdbc;
+        this.table = table;
+        this.contexts = contexts;
+        this.commands = commands;
+    }
+
+    @Override
+    public List<AwaitedAct> mine() {
+        List<UUID> unsigned = jdbc.sql("SELECT id FROM council_minutes WHERE status <> 'SIGNED' ORDER BY drafted_at")
+                .query(UUID.class)
+                .list();
+        return table.all(unsigned).stream()
+                .flatMap(minutes -> awaited(contexts.of(minutes)).stream().map(act -> line(minutes, act)))
+                .toList();
+    }
+
+    private Optional<String> awaited(MinutesContext context) {
+        if (commands.permits(ApproveMinutes.class, context)) {
+            return Optional.of("approve");
+        }
+        return commands.permits(SignMinutes.class, context) ? Optional.of("sign") : Optional.empty();
+    }
+
+    private static AwaitedAct line(Minutes minutes, String act) {
+        return new AwaitedAct(
+                "council.minutes.awaited." + act,
+                Map.of(
+                        "number",
+                        String.valueOf(minutes.number()),
+                        "body",
+                        minutes.spanish().body()),
+                "/minutes/" + minutes.id() + (act.equals("sign") ? "#sign" : ""));
+    }
+}

@@ -1,0 +1,39 @@
+package org.hito.council.minutes;
+
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+
+/** Explains in advance what must happen before a session can vote on minutes. Templates use it as {@code @minutesAhead}. */
+@Component("minutesVoteBlocker")
+public class MinutesVoteBlocker {
+
+    /** @param path the URL of the draft with its comments */
+    public record Blocker(String sentence, String path) {}
+
+    private final MinutesApprovalTable points;
+    private final MinutesList minutes;
+    private final MinutesDraftService drafts;
+    private final MessageSource texts;
+
+    MinutesVoteBlocker(MinutesApprovalTable points, MinutesList minutes, MinutesDraftService drafts, MessageSource texts) {
+        this.points = points;
+        this.minutes = minutes;
+        this.drafts = drafts;
+        this.texts = texts;
+    }
+
+    /** Returns null if the matter is not about minutes, or if they are ready for a vote. */
+    public @Nullable Blocker of(UUID item) {
+        return points.minutes(item)
+                .flatMap(minutes::find)
+                .flatMap(it -> drafts.commentsSettled(it, true)
+                        .denial()
+                        .map(why -> new Blocker(
+                                texts.getMessage(why.messageKey(), why.args(), LocaleContextHolder.getLocale()),
+                                "/minutes/" + it.id() + "/draft")))
+                .orElse(null);
+    }
+}

@@ -1,0 +1,81 @@
+package org.hito.council.minutes;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.hito.audit.AuditStream;
+import org.hito.audit.History;
+import org.hito.audit.HistoryEntry;
+import org.hito.audit.HistoryQuery;
+import org.hito.council.item.Item;
+import org.hito.council.minutes.MinutesSources.Step;
+import org.hito.council.round.Round;
+import org.hito.council.rule.RuleMessage;
+import org.hito.platform.PageLimit;
+import org.hito.platform.PageOf;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Reads the steps of a round from the audit log, each with the outcomes that were still possible. */
+@Component
+class RoundStepReader {
+
+    /** The name of each audit event in the minutes. Events that end a round are covered by its decision. */
+    private static final Map<String, String> STEPS = Map.ofEntries(
+            Map.entry("council.round-opened", "opened"),
+            Map.entry("council.attendance-noted", "attendance"),
+            Map.entry("council.ballot-cast", "ballot"),
+            Map.entry("council.ballot-cast-for", "ballot"),
+            Map.entry("council.secret-ballot-cast", "ballot"),
+            Map.entry("council.ballot-changed", "changed"),
+            Map.entry("council.ballot-changed-for", "changed"),
+            Map.entry("council.recusal-declared", "recusal"),
+            Map.entry("council.recusal-of-director", "recusal"),
+            Map.entry("council.recusal-upheld", "recusal"),
+            Map.entry("council.consent-asked", "consent"),
+            Map.entry("council.consent-refused", MinutesSources.OBJECTION));
+
+    private final History history;
+
+    RoundStepReader(History history) {
+        this.history = history;
+    }
+
+    List<Step> of(Round round) {
+        Item item = round.item();
+        AuditStream stream =
+                AuditStream.initiativeOrBody(item.initiative(), item.body());
+        HistoryQuery query = new HistoryQuery(stream, null, "council.", round.openedAt(), null, false);
+        return PageOf.all(after -> history.page(query, after, PageLimit.MAX))
+                .flatMap(it -> step(it, round).stream())
+                .toList();
+    }
+
+    private static Optional<Step> step(HistoryEntry entry, Round round) {
+        Map<String, @Nullable Object> data = entry.data();
+        String what = STEPS.get(entry.event());
+        if (what == null
+                || data == null
+                || !round.id().toString().equals(data.get("round"))
+                || !(data.getOrDefault("possible", defaultReasons(what)) instanceof List<?> possible)) {
+            return Optional.empty();
+        }
+        Object institution = data.get("institution");
+        return Optional.of(new Step(
+                entry.at(),
+                what,
+                institution == null ? null : institution.toString(),
+                entry.actor(),
+                possible.stream().map(RoundStepReader::reason).toList()));
+    }
+
+    /** Proposing consent and objecting to it have no list of possible outcomes. */
+    private static @Nullable List<RuleMessage> defaultReasons(String what) {
+        return what.equals("consent") || what.equals(MinutesSources.OBJECTION) ? List.of() : null;
+    }
+
+    private static RuleMessage reason(Object kept) {
+        Map<?, ?> values = (Map<?, ?>) kept;
+        return new RuleMessage(String.valueOf(values.get("key")), List.copyOf((List<?>) values.get("arguments")));
+    }
+}

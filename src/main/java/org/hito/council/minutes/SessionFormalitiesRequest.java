@@ -1,0 +1,19 @@
+package org.hito.council.minutes;
+
+import com.fasterxml.jackson.annotation.JsonAnySetter;
+import io.swagger.v3.oas.annotations.media.Schema;
+import java.util.Map;
+import org.hito.command.ExtraKeys;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A correction of a session's formalities. A field that is left out keeps its value.
+ *
+ * @param others unknown keys, which are rejected
+ */
+@Schema(name = "SentFormalities")
+public record SessionFormalitiesRequest(
+        @Schema(allowableValues = {"ORDINARY", "EXTRAORDINARY"}) @Nullable String type,
+        @Nullable Boolean agendaApproved,
+        @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
+        implements ExtraKeys {}

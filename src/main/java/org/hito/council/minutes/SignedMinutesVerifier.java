@@ -1,0 +1,36 @@
+package org.hito.council.minutes;
+
+import java.util.Map;
+import java.util.Optional;
+import org.hito.audit.AuditStream;
+import org.hito.audit.History;
+import org.hito.platform.Sha256;
+import org.springframework.stereotype.Component;
+
+/** Checks the stored PDF of signed minutes against the hash that was logged at the second signature. */
+@Component
+class SignedMinutesVerifier {
+
+    private static final String MINUTES = "minutes";
+    /** The audit entry's field with the hash, by the language of the PDF. */
+    static final Map<String, String> FIELDS = Map.of("es", "paper", "en", "paperOfCopy");
+
+    private final History history;
+
+    SignedMinutesVerifier(History history) {
+        this.history = history;
+    }
+
+    /** Returns true if the hash matches, or if no hash was logged. */
+    boolean intact(Minutes minutes, String language, byte[] paper) {
+        return history.find(
+                        AuditStream.body(minutes.body()),
+                        MinutesAuditWriter.CLOSED,
+                        MINUTES,
+                        minutes.id().toString())
+                .flatMap(it -> Optional.ofNullable(it.data()))
+                .flatMap(it -> Optional.ofNullable(it.get(FIELDS.getOrDefault(language, ""))))
+                .map(Sha256.hex(paper)::equals)
+                .orElse(true);
+    }
+}

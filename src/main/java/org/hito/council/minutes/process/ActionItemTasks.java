@@ -1,0 +1,44 @@
+package org.hito.council.minutes.process;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.hito.council.minutes.ActionItem;
+import org.hito.council.minutes.ReportActionItem;
+import org.hito.platform.CommunityCalendar;
+import org.hito.workflow.task.TaskScope;
+import org.hito.workflow.task.TaskScopes;
+import org.hito.workflow.task.TaskSubjects;
+import org.springframework.context.annotation.Bean;
+import org.springframework.stereotype.Component;
+
+/** Assigns the task of an action item to its assignee or, if the assignee has no account, to the secretary. */
+@Component
+class ActionItemTasks implements TaskScopes {
+
+    private static final String PROCESS = "agreed-task";
+
+    private final ReportActionItem agreed;
+    private final CommunityCalendar calendar;
+
+    ActionItemTasks(ReportActionItem agreed, CommunityCalendar calendar) {
+        this.agreed = agreed;
+        this.calendar = calendar;
+    }
+
+    @Override
+    public Set<String> processes() {
+        return Set.of(PROCESS);
+    }
+
+    @Override
+    public TaskScope scope(String process, String businessKey) {
+        ActionItem task = agreed.ofTask(UUID.fromString(businessKey));
+        return new TaskScope(null, null, calendar.endOf(task.what().until()), Map.of("owner", task.asked()));
+    }
+
+    @Bean
+    static TaskSubjects agreedOfTasks(ReportActionItem agreed) {
+        return TaskSubjects.together(PROCESS, agreed::texts);
+    }
+}

@@ -1,0 +1,43 @@
+package org.hito.council.question;
+
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.hito.platform.CurrentActor;
+import org.hito.workflow.task.AwaitedAct;
+import org.hito.workflow.task.AwaitedActs;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Lists members' unanswered questions as pending actions for the director, until the vote ends. */
+@Component
+class QuestionsPendingActions implements AwaitedActs {
+
+    private static final String OPEN =
+            """
+            SELECT r.id AS round, i.title, count(*) AS questions FROM council_question q JOIN council_item i ON i.id = q.item
+            JOIN council_round r ON r.item = i.id
+              AND (r.status = 'OPEN' OR (r.status = 'HELD' AND r.resumed_at IS NULL)) JOIN initiative_view n ON n.id = i.initiative
+            WHERE q.answer IS NULL AND n.director = ? GROUP BY r.id, i.title ORDER BY min(q.asked_at)
+            """;
+
+    private record Waiting(UUID round, String title, int questions) {}
+
+    private final JdbcClient jdbc;
+    private final CurrentActor currentActor;
+
+    QuestionsPendingActions(JdbcClient jdbc, CurrentActor currentActor) {
+        this.jdbc = jdbc;
+        this.currentActor = currentActor;
+    }
+
+    @Override
+    public List<AwaitedAct> mine() {
+        return jdbc.sql(OPEN).param(currentActor.person()).query(Waiting.class).list().stream()
+                .map(it -> new AwaitedAct(
+                        "council.question.awaited",
+                        Map.of("title", it.title(), "questions", String.valueOf(it.questions())),
+                        "/rounds/" + it.round() + "#questions"))
+                .toList();
+    }
+}

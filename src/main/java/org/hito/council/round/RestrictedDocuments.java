@@ -1,0 +1,41 @@
+package org.hito.council.round;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+
+/**
+ * Determines which of an initiative's documents a recused user may not read: those of each matter in whose latest round the
+ * user is recused, and all documents if that applies to the newest matter.
+ *
+ * @param items the matters submitted about the initiative, oldest first
+ */
+public record RestrictedDocuments(List<SubmittedMatter> items) {
+
+    public static final RestrictedDocuments NONE = new RestrictedDocuments(List.of());
+
+    record SubmittedMatter(Instant at, boolean recused, Set<UUID> rounds) {}
+
+    public boolean all() {
+        return !items.isEmpty() && items.get(items.size() - 1).recused();
+    }
+
+    /** Whether the user is recused from that round's matter. Other members' ballots then stay hidden even after the round. */
+    public boolean coverRound(String round) {
+        return items.stream()
+                .filter(SubmittedMatter::recused)
+                .flatMap(item -> item.rounds().stream())
+                .anyMatch(id -> id.toString().equals(round));
+    }
+
+    /** Whether content entered at this time is hidden. It belongs to the next matter submitted after it. */
+    public boolean cover(Instant enteredAt) {
+        return all()
+                || items.stream()
+                        .filter(item -> !item.at().isBefore(enteredAt))
+                        .findFirst()
+                        .filter(SubmittedMatter::recused)
+                        .isPresent();
+    }
+}

@@ -1,0 +1,66 @@
+package org.hito.council.session;
+
+import java.util.UUID;
+import org.hito.council.item.ItemDocument;
+import org.hito.council.round.AgendaItems;
+import org.hito.council.round.RoundAccess;
+import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
+import org.springframework.core.io.InputStreamSource;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
+
+/**
+ * Attaches files to agenda items and controls access to them. The chair or secretary may add or remove files until the item
+ * is taken up; anyone who sees the session may read them.
+ */
+@Component
+public class AgendaAttachments {
+
+    private final SessionAccess access;
+    private final SessionAuditWriter auditLog;
+    private final AgendaDocumentTable papers;
+    private final AgendaItems items;
+    private final RoundAccess rounds;
+
+    AgendaAttachments(SessionAccess access, SessionAuditWriter auditLog, AgendaDocumentTable papers, AgendaItems items, RoundAccess rounds) {
+        this.access = access;
+        this.auditLog = auditLog;
+        this.papers = papers;
+        this.items = items;
+        this.rounds = rounds;
+    }
+
+    /** The permission to add a file to the point, or to remove one. */
+    public Permission permission(PointContext context) {
+        return context.parent().organiser().and(context.parent().notEnded()).and(context.waiting());
+    }
+
+    @Transactional
+    public void add(UUID id, int number, String fileName, InputStreamSource content) {
+        PointContext context = access.lockContext(id).point(number);
+        permission(context).require();
+        AgendaPoint point = context.point();
+        AgendaDocument paper = papers.add(point.item(), fileName, content);
+        items.addDocument(point.item(), new ItemDocument(paper.name(), href(id, paper), paper.sha256()));
+        auditLog.document(context.session(), point, paper, "council.paper-added");
+    }
+
+    /** Returns a file of a session that the current user sees, unless a conflict of interest hides it. */
+    public AgendaDocument readable(Session session, UUID paperId) {
+        AgendaDocument paper = of(session, paperId);
+        rounds.requireDocumentAccess(paper.item());
+        return paper;
+    }
+
+    AgendaDocument of(Session session, UUID id) {
+        return papers.find(id)
+                .filter(paper ->
+                        session.agenda().stream().anyMatch(it -> it.item().equals(paper.item())))
+                .orElseThrow(() -> new NotFound("problem.document-not-found"));
+    }
+
+    static String href(UUID session, AgendaDocument paper) {
+        return "/sessions/" + session + "/papers/" + paper.id();
+    }
+}

@@ -1,0 +1,161 @@
+package org.hito.council.session;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import org.hito.council.body.Bodies;
+import org.hito.council.item.Item;
+import org.hito.council.item.ItemKind;
+import org.hito.council.item.Question;
+import org.hito.council.round.AgendaItems;
+import org.hito.council.round.OpenItem;
+import org.hito.council.session.ConveneSession.Plan.NewMatter;
+import org.hito.platform.StateMoved;
+import org.hito.platform.web.Moments;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+
+/** Builds the items of an agenda from a body's pending matters and from new ones. */
+@Component
+class AgendaBuilder {
+
+    private final AgendaItems items;
+    private final AgendaProposals agendaProposals;
+    private final MinutesAwaitingApproval minutesAwaitingApproval;
+    private final SessionTexts words;
+    private final OpenItem openItem;
+    private final Moments moments;
+    private final MessageSource texts;
+    private final Bodies bodies;
+
+    AgendaBuilder(
+            AgendaItems items,
+            AgendaProposals agendaProposals,
+            MinutesAwaitingApproval minutesAwaitingApproval,
+            SessionTexts words,
+            OpenItem openItem,
+            Moments moments,
+            MessageSource texts,
+            Bodies bodies) {
+        this.items = items;
+        this.agendaProposals = agendaProposals;
+        this.minutesAwaitingApproval = minutesAwaitingApproval;
+        this.words = words;
+        this.openItem = openItem;
+        this.moments = moments;
+        this.texts = texts;
+        this.bodies = bodies;
+    }
+
+    /** Replaces each id of minutes with that of a new matter that asks the body to approve them. */
+    List<UUID> submitMinutesApprovals(UUID body, UUID secretary, List<UUID> ids) {
+        return minutesAwaitingApproval.submitApprovals(body, secretary, ids);
+    }
+
+    /** The final agenda item, "any other business". */
+    NewMatter anyOther() {
+        return new NewMatter(words.anyOther(), words.textOfAnyOther(), true, true, false, true, null, null);
+    }
+
+    /** Returns those of the matters that ask to approve minutes. */
+    List<Item> minutes(List<Item> waiting) {
+        Set<UUID> asking = minutesAwaitingApproval.among(waiting.stream().map(Item::id).toList());
+        return waiting.stream().filter(it -> asking.contains(it.id())).toList();
+    }
+
+    /** Returns the body's pending matters in the order of the ids; fails for any other id. */
+    List<Item> waiting(UUID body, List<UUID> ids) {
+        List<Item> waiting = items.waiting(body);
+        return ids.stream()
+                .map(id -> waiting.stream()
+                        .filter(it -> it.id().equals(id))
+                        .findFirst()
+                        .orElseThrow(() -> new StateMoved("problem.item-not-waiting")))
+                .toList();
+    }
+
+    /** Postpones the written votes on these matters to the session, and clears their agenda proposals. */
+    void postpone(List<UUID> ids, UUID session, Instant planned, String place) {
+        agendaProposals.remove(ids);
+        items.postpone(ids, session, to(planned, place));
+    }
+
+    /** Updates the session's time in the votes that were postponed to it. */
+    void updatePostponementReason(Session session, Instant planned) {
+        items.updatePostponementReason(session.id(), to(planned, session.place()));
+    }
+
+    private String to(Instant planned, String place) {
+        return texts.getMessage(
+                "council.session.put-off",
+                new Object[] {moments.moment(planned), place},
+                LocaleContextHolder.getLocale());
+    }
+
+    /**
+     * A matter about to be put on an agenda.
+     *
+     * @param other the convener's description of a new matter, or null for a pending one
+     */
+    record Entry(Item item, @Nullable NewMatter other) {}
+
+    static List<Entry> entries(List<Item> waiting) {
+        return waiting.stream().map(it -> new Entry(it, null)).toList();
+    }
+
+    /** Submits the new matters in the name of the secretary, who does not vote, so that the convener does not lose their vote. */
+    List<Entry> added(UUID body, UUID secretary, List<NewMatter> others) {
+        boolean advisory = !others.isEmpty() && bodies.get(body).advisory();
+        return others.stream()
+                .map(other -> advisory ? other.withoutVote() : other)
+                .map(other -> new Entry(added(body, secretary, other), other))
+                .toList();
+    }
+
+    private Item added(UUID body, UUID secretary, NewMatter other) {
+        Question question = new Question(
+                body, ItemKind.STRATEGIC, null, null, 1, other.title(), other.text(), List.of(), List.of(), secretary);
+        Item item = openItem.added(other.heard() || other.onlyInSession() ? question.atSessions() : question);
+        items.changeSecrecy(item.id(), other.secret() && !other.heard());
+        if (other.heard()) {
+            items.markInformational(item.id(), !other.last());
+        }
+        return item;
+    }
+
+    List<AgendaPoint> from(int first, List<Entry> agenda) {
+        List<AgendaPoint> points = new ArrayList<>();
+        List<UUID> ids = agenda.stream().map(it -> it.item().id()).toList();
+        Set<UUID> met = items.onlyInSession(ids);
+        Set<UUID> heard = items.informational(ids);
+        for (Entry entry : agenda) {
+            Item item = entry.item();
+            NewMatter other = entry.other();
+            int number = first + points.size();
+            points.add(new AgendaPoint(
+                    number,
+                    item.id(),
+                    item.title(),
+                    item.kind(),
+                    item.initiative(),
+                    met.contains(item.id()),
+                    AgendaStatus.WAITING,
+                    null,
+                    0,
+                    0,
+                    null,
+                    List.of(),
+                    new AgendaPoint.Slot(
+                            number,
+                            heard.contains(item.id()),
+                            other != null && other.last(),
+                            other == null ? null : other.presenter(),
+                            other == null ? null : other.minutes())));
+        }
+        return points;
+    }
+}

@@ -1,0 +1,46 @@
+package org.hito.council.session;
+
+import java.util.Map;
+import java.util.UUID;
+import org.hito.council.round.RoundAdjourned;
+import org.hito.council.round.RoundClosed;
+import org.hito.council.round.RoundLapsed;
+import org.hito.workflow.task.Notices;
+import org.springframework.context.event.EventListener;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/**
+ * Withdraws the notifications that ask members to check their phone vote once its round has ended, which may be long before
+ * its deadline.
+ */
+@Component
+@Transactional(propagation = Propagation.MANDATORY)
+public class PhonedVoteNotificationCleanup {
+
+    private final Notices notices;
+
+    PhonedVoteNotificationCleanup(Notices notices) {
+        this.notices = notices;
+    }
+
+    @EventListener
+    public void on(RoundClosed event) {
+        withdraw(event.round());
+    }
+
+    @EventListener
+    public void on(RoundLapsed event) {
+        withdraw(event.round());
+    }
+
+    @EventListener
+    public void on(RoundAdjourned event) {
+        withdraw(event.round());
+    }
+
+    private void withdraw(UUID round) {
+        notices.withdraw(RecordPhonedVote.TOLD, null, Map.of("path", "/rounds/" + round));
+    }
+}

@@ -1,0 +1,153 @@
+package org.hito.council.session;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.hito.command.ApiView;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.None;
+import org.hito.council.round.CouncilAuditWriter;
+import org.hito.council.round.PhonedVotes;
+import org.hito.council.round.PhonedVotes.PhonedVote;
+import org.hito.council.round.RollSeat;
+import org.hito.council.round.Round;
+import org.hito.council.round.RoundAccess;
+import org.hito.council.round.RoundContext;
+import org.hito.council.round.RoundPermissions;
+import org.hito.council.rule.Vote;
+import org.hito.form.FieldError;
+import org.hito.platform.Ids;
+import org.hito.platform.NotAllowed;
+import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+import org.hito.workflow.task.Notices;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A secretary records a vote that a member gave by phone. The member is notified. The vote counts when the round closes, unless
+ * the member objects or casts a ballot.
+ */
+@CommandRoute(
+        name = "write-down-vote",
+        summary = "Record a vote that a member gave by phone",
+        page = "/rounds/{id}/phoned-votes",
+        operation = "phone_write",
+        optionalBody = true,
+        may = "phone",
+        notice = "council.phone.written")
+public class RecordPhonedVote
+        implements InputCommand<RoundContext, PhonedVoteRequest, None>, ApiView<RoundContext, List<PhonedVotesOfRound.PhonedVoteView>> {
+
+    static final String TOLD = "council.vote-phoned";
+
+    /** Conditions cannot be given by phone, because the member must word them. */
+    private static final Vote[] BY_PHONE = {Vote.APPROVE, Vote.RETURN, Vote.REJECT, Vote.ABSTAIN};
+
+    private final RoundAccess access;
+    private final SessionAccess sessions;
+    private final PhonedVotes votes;
+    private final CouncilAuditWriter auditLog;
+    private final Notices notices;
+    private final PhonedVotesOfRound phoned;
+
+    RecordPhonedVote(
+            RoundAccess access,
+            SessionAccess sessions,
+            PhonedVotes votes,
+            CouncilAuditWriter auditLog,
+            Notices notices,
+            PhonedVotesOfRound phoned) {
+        this.access = access;
+        this.sessions = sessions;
+        this.votes = votes;
+        this.auditLog = auditLog;
+        this.notices = notices;
+        this.phoned = phoned;
+    }
+
+    /** A person who votes in the round may not record the votes of others. */
+    @Override
+    public Permission permission(RoundContext context) {
+        return Permission.granted()
+                .unless(
+                        isOpenInWriting(context)
+                                && !mayRecord(context.round(), context.reader().person()),
+                        () -> new NotAllowed("problem.secretary-writes-votes"));
+    }
+
+    @Override
+    public Permission precondition(RoundContext context) {
+        Round round = context.round();
+        return Permission.granted()
+                .unless(!isOpenInWriting(context), () -> new StateMoved("problem.round-closed"))
+                .unless(round.item().choice() != null, () -> new StateMoved("problem.choice-by-hand"))
+                .unless(round.secret(), () -> new StateMoved("problem.secret-vote"))
+                .unless(free(round).isEmpty(), () -> new StateMoved("problem.seat-does-not-vote"));
+    }
+
+    @Override
+    public None execute(RoundContext context, PhonedVoteRequest input, InputCheck check) {
+        String seat = check.text("seat", input.seat(), 36);
+        Vote vote = check.choice("vote", input.vote(), BY_PHONE);
+        String grounds = check.optionalGrounds(input.grounds());
+        check.between(
+                Set.of("seat", "vote", "grounds"),
+                () -> vote.needsGrounds() && grounds == null
+                        ? List.of(FieldError.of("grounds", "required"))
+                        : List.of());
+        check.validate();
+        write(context.round(), context.reader(), Ids.of(seat, "problem.seat-not-found"), vote, grounds);
+        return None.NONE;
+    }
+
+    @Override
+    public List<PhonedVotesOfRound.PhonedVoteView> view(RoundContext context) {
+        return phoned.of(context.round().id());
+    }
+
+    private void write(Round round, RoundPermissions reader, UUID seatId, Vote vote, @Nullable String grounds) {
+        RollSeat seat = round.roll().stream()
+                .filter(it -> it.seat().equals(seatId))
+                .findFirst()
+                .orElseThrow(() -> new NotFound("problem.seat-not-found"));
+        if (!free(round).contains(seatId)) {
+            throw new StateMoved(seat.voted() ? "problem.seat-has-voted" : "problem.seat-does-not-vote");
+        }
+        UUID holder = Objects.requireNonNull(seat.holder());
+        votes.put(round.id(), new PhonedVote(seatId, holder, vote, grounds, reader.person(), reader.now(), null));
+        auditLog.phone(round, seat, TOLD, null);
+        notices.putLatest(
+                Set.of(Notices.key("owner", holder)),
+                TOLD,
+                Map.of("title", round.item().title()),
+                "/rounds/" + round.id(),
+                round.deadline());
+    }
+
+    private static boolean isOpenInWriting(RoundContext context) {
+        Round round = context.round();
+        return round.open()
+                && !round.call().inSession()
+                && !context.reader().now().isAfter(round.deadline());
+    }
+
+    private boolean mayRecord(Round round, UUID person) {
+        return round.seatFor(person).isEmpty()
+                && (access.organisesSessionOn(round.item(), person)
+                        || sessions.canActAsSecretary(person, round.item().body()));
+    }
+
+    /** The seats that may vote and have not voted. */
+    private static Set<UUID> free(Round round) {
+        return round.roll().stream()
+                .filter(RollSeat::awaited)
+                .map(RollSeat::seat)
+                .collect(Collectors.toSet());
+    }
+}

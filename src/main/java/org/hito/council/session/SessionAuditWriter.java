@@ -1,0 +1,263 @@
+package org.hito.council.session;
+
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.hito.audit.AuditStream;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
+import org.hito.council.body.Seat;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Writes the audit entries of a session, in the stream of its body. Its votes are logged with their rounds. */
+@Component
+class SessionAuditWriter {
+
+    private final AuditLog auditLog;
+
+    SessionAuditWriter(AuditLog auditLog) {
+        this.auditLog = auditLog;
+    }
+
+    void convened(Session session) {
+        auditLog.record(of(session, "council.session-convened")
+                .with("mode", session.mode().name())
+                .with("place", session.place())
+                .with("notice", session.notice())
+                .with("secretary", session.secretary().toString())
+                .with("secondCall", session.secondCall())
+                .with("sessionType", session.formalities().typeName())
+                .with("convenedAt", session.convenedAt().toString())
+                .with(
+                        "agenda",
+                        session.agenda().stream().map(SessionAuditWriter::point).toList()));
+    }
+
+    void moved(Session before, Session after, @Nullable String urgency) {
+        auditLog.record(of(after, "council.session-moved")
+                .with("from", before.planned().toString())
+                .with("grounds", urgency));
+    }
+
+    void opened(Session session, List<SessionSeat> seats, Instant at) {
+        auditLog.record(of(session, "council.session-opened")
+                .with("present", seats.stream().filter(SessionSeat::present).count())
+                .with("seats", seats.size())
+                .with("roll", seats.stream().map(SessionAuditWriter::seat).toList())
+                .with("holders", holders(seats))
+                .with("startedAt", at.toString()));
+    }
+
+    void seatsChanged(Session session, List<SessionSeat> seats) {
+        auditLog.record(of(session, "council.session-seats-changed")
+                .with("roll", seats.stream().map(SessionAuditWriter::seat).toList())
+                .with("holders", holders(seats)));
+    }
+
+    private static List<String> holders(List<SessionSeat> seats) {
+        return seats.stream().map(it -> it.seat() + " " + it.holder()).sorted().toList();
+    }
+
+    void attendanceCorrected(
+            Session session, SessionSeat before, SessionSeat after, List<SessionSeat> seats, String grounds) {
+        auditLog.record(of(session, "council.attendance-corrected")
+                .with("seat", after.seat().toString())
+                .with("institution", after.institution())
+                .changed("mode", before.mode().name(), after.mode().name())
+                .with("remote", isRemote(after))
+                .with("grounds", grounds)
+                .with("roll", seats.stream().map(SessionAuditWriter::seat).toList()));
+    }
+
+    private static boolean isRemote(SessionSeat seat) {
+        List<AttendancePeriod> stays = seat.attendancePeriods();
+        return !stays.isEmpty() && stays.get(stays.size() - 1).remote();
+    }
+
+    void relocated(Session session, SessionMode mode, String place) {
+        auditLog.record(of(session, "council.session-relocated")
+                .with("mode", mode.name())
+                .with("place", place));
+    }
+
+    /** Records that a member arrived, left or is now represented by a substitute. */
+    void attended(Session session, SessionSeat before, SessionSeat after) {
+        auditLog.record(of(session, event(after))
+                .with("seat", after.seat().toString())
+                .with("institution", after.institution())
+                .with("person", text(after.person()))
+                .with("remote", isRemote(after))
+                .changed("mode", before.now().name(), after.now().name()));
+    }
+
+    void officeChanged(Session session, Office office, Officers officers) {
+        UUID person = officers.current(office).orElse(null);
+        String event = office == Office.CHAIR ? "council.session-chair-named" : "council.session-secretary-named";
+        auditLog.record(of(session, person == null ? "council.session-office-ended" : event)
+                .with(
+                        "person",
+                        text(person == null ? session.officers().current(office).orElse(null) : person))
+                .with(
+                        "officers",
+                        officers.terms().stream().map(SessionAuditWriter::term).toList()));
+    }
+
+    private static Map<String, @Nullable Object> term(OfficerTerm term) {
+        Map<String, @Nullable Object> values = new LinkedHashMap<>();
+        values.put("office", term.office().name());
+        values.put("person", term.person().toString());
+        values.put("acting", term.acting());
+        values.put("from", term.from().toString());
+        values.put("until", text(term.until()));
+        return values;
+    }
+
+    private static String event(SessionSeat after) {
+        return switch (after.now()) {
+            case IN_PERSON, REMOTE -> "council.session-joined";
+            case SUBSTITUTE -> "council.session-represented";
+            case ABSENT -> "council.session-left";
+        };
+    }
+
+    void pointOpened(Session session, AgendaPoint point, UUID round, int present, int needed, boolean quorum) {
+        auditLog.record(of(session, point, quorum ? "council.point-opened" : "council.point-without-quorum")
+                .with("round", round.toString())
+                .with("present", present)
+                .with("needed", needed));
+    }
+
+    /** Records that an information-only item was opened, without a round. */
+    void takenUp(Session session, AgendaPoint point, int present) {
+        auditLog.record(of(session, point, "council.point-taken-up").with("present", present));
+    }
+
+    void noted(Session session, AgendaPoint point) {
+        auditLog.record(of(session, point, "council.point-heard"));
+    }
+
+    void arranged(Session session, List<AgendaPoint> agenda) {
+        auditLog.record(of(session, "council.agenda-arranged")
+                .with("agenda", agenda.stream().map(SessionAuditWriter::slot).toList()));
+    }
+
+    void document(Session session, AgendaPoint point, AgendaDocument paper, String event) {
+        auditLog.record(of(session, point, event)
+                .with("name", paper.name())
+                .evidence(Map.of(paper.id().toString(), paper.sha256())));
+    }
+
+    void guest(Session session, AgendaPoint point, String name, String event) {
+        auditLog.record(of(session, point, event).with("name", name));
+    }
+
+    void apologies(Session session, Seat seat, boolean comes, @Nullable String grounds) {
+        auditLog.record(of(session, comes ? "council.apologies-taken-back" : "council.apologies-sent")
+                .with("seat", seat.id().toString())
+                .with("institution", seat.institution())
+                .with("grounds", grounds));
+    }
+
+    private static Map<String, @Nullable Object> slot(AgendaPoint point) {
+        Map<String, @Nullable Object> values = new LinkedHashMap<>();
+        values.put("number", point.number());
+        values.put("title", point.title());
+        values.put("presenter", point.slot().presenter());
+        values.put("minutes", point.slot().minutes());
+        return values;
+    }
+
+    void pointEnded(Session session, AgendaPoint point, AgendaStatus status) {
+        auditLog.record(of(session, point, "council.point-ended").with("status", status.name()));
+    }
+
+    void added(Session session, AgendaPoint point, @Nullable String urgency) {
+        auditLog.record(of(session, point, "council.point-added").with("grounds", urgency));
+    }
+
+    void leftOut(Session session, AgendaPoint point, @Nullable String grounds, boolean writtenVote) {
+        auditLog.record(of(session, point, "council.point-left-out")
+                .with("grounds", grounds)
+                .with("writtenVote", writtenVote));
+    }
+
+    void objected(Session session, AgendaPoint point, SessionSeat seat, String objection) {
+        auditLog.record(of(session, point, "council.hand-objected")
+                .with("seat", seat.seat().toString())
+                .with("institution", seat.institution())
+                .with("grounds", objection));
+    }
+
+    void formalities(Session session, Formalities formalities, String event) {
+        auditLog.record(of(session, event)
+                .with("sessionType", formalities.typeName())
+                .with("agendaApproved", formalities.agendaApproved()));
+    }
+
+    void remarked(Session session, SessionRemark remark) {
+        UUID member = remark.member();
+        AuditEntry entry = member == null
+                ? of(session, "council.session-remarked")
+                : of(session, "council.session-remarked-for").with("person", member.toString());
+        auditLog.record(entry.with("text", remark.text()));
+    }
+
+    void cancelled(Session session, String grounds, Instant at) {
+        auditLog.record(of(session, "council.session-cancelled")
+                .with("grounds", grounds)
+                .with("endedAt", at.toString()));
+    }
+
+    void closed(Session session) {
+        auditLog.record(of(session, "council.session-closed")
+                .with(
+                        "agenda",
+                        session.agenda().stream().map(SessionAuditWriter::point).toList())
+                .with("roll", session.seats().stream().map(SessionAuditWriter::seat).toList())
+                .with("endedAt", text(session.ended())));
+    }
+
+    private static AuditEntry of(Session session, AgendaPoint point, String event) {
+        return of(session, event)
+                .with("number", point.number())
+                .with("title", point.title())
+                .with("item", point.item().toString());
+    }
+
+    private static AuditEntry of(Session session, String event) {
+        return AuditEntry.of(AuditStream.body(session.body()), event)
+                .with("session", session.id().toString())
+                .with("body", session.body().toString())
+                .with("planned", session.planned().toString());
+    }
+
+    private static Map<String, @Nullable Object> point(AgendaPoint point) {
+        Map<String, @Nullable Object> values = new LinkedHashMap<>();
+        values.put("number", point.number());
+        values.put("title", point.title());
+        values.put("item", point.item().toString());
+        values.put("status", point.status().name());
+        values.put("round", text(point.round()));
+        return values;
+    }
+
+    private static Map<String, @Nullable Object> seat(SessionSeat seat) {
+        Map<String, @Nullable Object> values = new LinkedHashMap<>();
+        values.put("seat", seat.seat().toString());
+        values.put("institution", seat.institution());
+        values.put("position", seat.position().name());
+        values.put("substitute", text(seat.substitute()));
+        values.put("person", text(seat.person()));
+        values.put("mode", seat.mode().name());
+        values.put("arrived", text(seat.arrived()));
+        values.put("left", text(seat.gone()));
+        return values;
+    }
+
+    private static @Nullable String text(@Nullable Object value) {
+        return value == null ? null : value.toString();
+    }
+}

@@ -1,0 +1,81 @@
+package org.hito.council.session;
+
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.hito.workflow.engine.Processes;
+import org.hito.workflow.task.InboxTasks;
+import org.hito.workflow.task.Notices;
+import org.springframework.stereotype.Component;
+
+/** Advances the {@code council-session} process and its tasks after a session has changed. */
+@Component
+class SessionProcess {
+
+    static final String PROCESS = "council-session";
+
+    private final Processes processes;
+    private final InboxTasks tasks;
+    private final SessionTable table;
+
+    SessionProcess(Processes processes, InboxTasks tasks, SessionTable table) {
+        this.processes = processes;
+        this.tasks = tasks;
+        this.table = table;
+    }
+
+    void convened(UUID session) {
+        processes.start(PROCESS, session.toString(), Map.of());
+    }
+
+    /** Moves the task's due date to the session's new time. */
+    void moved(UUID session, Instant planned) {
+        tasks.due(PROCESS, session.toString(), planned);
+    }
+
+    void attended(UUID session) {
+        tasks.completeElsewhere(session.toString(), "UserTask_RecordAttendance", facts(session));
+    }
+
+    /** A point was opened or left out. */
+    void pointTaken(UUID session) {
+        tasks.completeElsewhere(session.toString(), "UserTask_OpenSessionItem", facts(session));
+    }
+
+    void officersChanged(UUID session) {
+        address(session, SessionOfTask.OFFICER_TASKS, table.get(session).taskAudience());
+    }
+
+    void secretaryLeft(Session session) {
+        address(session.id(), Set.of("UserTask_RecordAttendance"), List.of(Notices.key("chair", session.body())));
+    }
+
+    private void address(UUID session, Collection<String> elements, List<String> audience) {
+        tasks.openAt(PROCESS, elements).stream()
+                .filter(it -> it.businessKey().equals(session.toString()))
+                .forEach(it -> tasks.address(it, audience));
+    }
+
+    void itemSettled(UUID session) {
+        processes.tell("council.item-settled", PROCESS, session.toString(), facts(session));
+    }
+
+    void cancelled(UUID session) {
+        processes.tell("council.session-cancelled", PROCESS, session.toString(), Map.of());
+    }
+
+    /** Completes the closing task or, if the process waits elsewhere, sends it the closing message. */
+    void closed(UUID session) {
+        if (!tasks.completeElsewhere(session.toString(), "UserTask_CloseSession", Map.of())) {
+            processes.tell("council.session-closed", PROCESS, session.toString(), Map.of());
+        }
+    }
+
+    /** The process variables that the gateway reads. */
+    Map<String, Object> facts(UUID session) {
+        return Map.of("outcome", table.get(session).next().name());
+    }
+}

@@ -1,0 +1,39 @@
+package org.hito.council.session.web;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.hito.command.Commands;
+import org.hito.council.session.AgendaPoint;
+import org.hito.council.session.InviteGuest;
+import org.hito.council.session.AgendaAttachments;
+import org.hito.council.session.PointContext;
+import org.hito.council.session.Session;
+import org.hito.council.session.SessionContext;
+import org.hito.council.session.SessionRoles;
+import org.springframework.stereotype.Component;
+
+/** Lists the actions that the user may take on an agenda item: its {@code may} entries. */
+@Component
+class AgendaPointActions {
+
+    private final Commands commands;
+    private final AgendaAttachments papers;
+
+    AgendaPointActions(Commands commands, AgendaAttachments papers) {
+        this.commands = commands;
+        this.papers = papers;
+    }
+
+    /** Uploading a file is not a command. Its entry comes before the one for guests, so both are added here. */
+    List<String> at(Session session, AgendaPoint point, SessionRoles standing) {
+        PointContext context = new PointContext(new SessionContext(session, standing), point);
+        List<String> may = new ArrayList<>(commands.may(context));
+        if (papers.permission(context).isGranted()) {
+            may.add("paper");
+        }
+        if (commands.permits(InviteGuest.class, context)) {
+            may.add("guest");
+        }
+        return may;
+    }
+}

@@ -1,0 +1,60 @@
+package org.hito.council.upcoming;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.hito.council.body.Bodies;
+import org.hito.council.body.Body;
+import org.hito.council.session.AgendaProposals;
+import org.hito.council.session.ProposeForAgenda;
+import org.hito.council.session.SessionAccess;
+import org.hito.council.session.SessionStatus;
+import org.hito.workflow.task.AwaitedAct;
+import org.hito.workflow.task.AwaitedActs;
+import org.springframework.stereotype.Component;
+
+/** Reminds a body's convener of proposed agenda items, for the session that is already convened or for the next one. */
+@Component
+class ProposalsPendingActions implements AwaitedActs {
+
+    private final AgendaProposals agendaProposals;
+    private final ProposeForAgenda propose;
+    private final SessionAccess access;
+    private final NextSessions sessions;
+    private final Bodies bodies;
+
+    ProposalsPendingActions(
+            AgendaProposals agendaProposals, ProposeForAgenda propose, SessionAccess access, NextSessions sessions, Bodies bodies) {
+        this.agendaProposals = agendaProposals;
+        this.propose = propose;
+        this.access = access;
+        this.sessions = sessions;
+        this.bodies = bodies;
+    }
+
+    @Override
+    public List<AwaitedAct> mine() {
+        return agendaProposals.bodies().stream()
+                .map(bodies::get)
+                .filter(access::convenes)
+                .flatMap(it -> line(it).stream())
+                .toList();
+    }
+
+    private Optional<AwaitedAct> line(Body body) {
+        int proposed = propose.candidates(body.id()).proposed().size();
+        return proposed == 0
+                ? Optional.empty()
+                : Optional.of(new AwaitedAct(
+                        "council.agenda.proposals-awaited",
+                        Map.of("body", body.name(), "points", String.valueOf(proposed)),
+                        path(body)));
+    }
+
+    private String path(Body body) {
+        return Optional.ofNullable(sessions.of(List.of(body.id())).get(body.id()))
+                .filter(it -> it.status() == SessionStatus.CONVENED)
+                .map(it -> "/sessions/" + it.id() + "#agenda-title")
+                .orElse("/bodies/" + body.id() + "/sessions/new");
+    }
+}

@@ -1,0 +1,43 @@
+package org.hito.council.minutes;
+
+import java.io.IOException;
+import java.util.regex.Pattern;
+import org.apache.pdfbox.Loader;
+import org.apache.pdfbox.pdmodel.PDDocument;
+import org.apache.pdfbox.text.PDFTextStripper;
+import org.hito.testing.PdfUa;
+
+/** Extracts the text and pages of a PDF. */
+public final class MinutesPdfText {
+
+    /** Left out, because it would interrupt a sentence that continues on the next page. */
+    private static final Pattern MINUTES_FOOTER =
+            Pattern.compile("(?m)^(Acta núm|Minutes no)\\. \\d+[^/·\\n]* · [^/]*\\d+ / \\d+\\s*$");
+
+    private MinutesPdfText() {}
+
+    /** Its lines joined, of a paper that everybody can follow. */
+    public static String text(byte[] pdf) throws IOException {
+        PdfUa.mustHold(pdf);
+        try (PDDocument document = Loader.loadPDF(pdf)) {
+            return flat(MINUTES_FOOTER
+                    .matcher(new PDFTextStripper().getText(document))
+                    .replaceAll(""));
+        }
+    }
+
+    public static int pages(byte[] pdf) throws IOException {
+        try (PDDocument document = Loader.loadPDF(pdf)) {
+            return document.getNumberOfPages();
+        }
+    }
+
+    public static String flat(String text) {
+        return text.replaceAll("\\s+", " ").strip();
+    }
+
+    /** Where lines break says nothing. */
+    public static String tight(String text) {
+        return text.replaceAll("\\s+", "");
+    }
+}
