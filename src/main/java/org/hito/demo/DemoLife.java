@@ -19,7 +19,7 @@ import org.hito.council.round.Recuse;
 import org.hito.council.round.RecusalRequest;
 import org.hito.creation.phase.HoldInitiative;
 import org.hito.creation.phase.ResumeInitiative;
-import org.hito.creation.registration.RegisterInitiativeStart;
+import org.hito.creation.registration.RegisterInitiativeCommand;
 import org.hito.demo.Story.Cast;
 import org.hito.demo.Story.Life;
 import org.hito.demo.Story.Step;
@@ -162,7 +162,7 @@ class DemoLife {
             acts.as(
                     DIRECTOR,
                     () -> commands.submit(
-                            RegisterInitiativeStart.class, RegisterInitiativeStart.demonstration(), registration));
+                            RegisterInitiativeCommand.class, RegisterInitiativeCommand.demonstration(), registration));
             return true;
         }
         UUID initiative = initiatives.named(life.registration().path("name").asString());

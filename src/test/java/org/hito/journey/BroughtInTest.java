@@ -16,7 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
-import org.hito.creation.importing.LateCouncil;
+import org.hito.creation.importing.ImportConfirmationJob;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.DemoTest;
@@ -48,7 +48,7 @@ class BroughtInTest {
     As as;
 
     @Autowired
-    LateCouncil late;
+    ImportConfirmationJob late;
 
     @Autowired
     JdbcClient jdbc;

@@ -20,7 +20,7 @@ import org.hito.council.minutes.Minutes;
 import org.hito.council.minutes.MinutesList;
 import org.hito.council.minutes.MinutesPdf;
 import org.hito.council.minutes.MinutesText;
-import org.hito.creation.dossier.DossierPaper;
+import org.hito.creation.dossier.DossierPdf;
 import org.hito.creation.dossier.FrozenDossiers;
 import org.hito.creation.dossier.Submission;
 import org.hito.document.DocumentView;
@@ -42,7 +42,7 @@ class ProofDocuments {
 
     private final Documents documents;
     private final ReadDocument read;
-    private final DossierPaper dossierPaper;
+    private final DossierPdf dossierPdf;
     private final MinutesPdf minutesPdf;
     private final CanonicalText canonical;
     private final Initiatives initiatives;
@@ -54,7 +54,7 @@ class ProofDocuments {
     ProofDocuments(
             Documents documents,
             ReadDocument read,
-            DossierPaper dossierPaper,
+            DossierPdf dossierPdf,
             MinutesPdf minutesPdf,
             CanonicalText canonical,
             Initiatives initiatives,
@@ -64,7 +64,7 @@ class ProofDocuments {
             MessageSource messages) {
         this.documents = documents;
         this.read = read;
-        this.dossierPaper = dossierPaper;
+        this.dossierPdf = dossierPdf;
         this.minutesPdf = minutesPdf;
         this.canonical = canonical;
         this.initiatives = initiatives;
@@ -131,7 +131,7 @@ class ProofDocuments {
     }
 
     private byte[] print(Submission dossier) {
-        return dossierPaper.print(initiatives.get(dossier.initiative()), dossiers.get(dossier.id()));
+        return dossierPdf.print(initiatives.get(dossier.initiative()), dossiers.get(dossier.id()));
     }
 
     private List<ProofDocument> minutes(ProofMinutes minutes, List<AuditedValue> records) {

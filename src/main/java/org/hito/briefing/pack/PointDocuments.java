@@ -16,7 +16,7 @@ import org.hito.council.session.AgendaDocument;
 import org.hito.council.session.AgendaDocumentTable;
 import org.hito.council.session.AgendaAttachments;
 import org.hito.council.session.Session;
-import org.hito.creation.dossier.DossierPaper;
+import org.hito.creation.dossier.DossierPdf;
 import org.hito.creation.dossier.FrozenDossier;
 import org.hito.creation.dossier.VisibleDossiers;
 import org.hito.document.DocumentView;
@@ -49,7 +49,7 @@ class PointDocuments {
     private final MinutesAccess minutesAccess;
     private final MinutesPdf minutes;
     private final VisibleDossiers dossiers;
-    private final DossierPaper dossierPaper;
+    private final DossierPdf dossierPdf;
     private final VisibleYears years;
     private final ReadSheet sheets;
     private final ReadDocument evidence;
@@ -63,7 +63,7 @@ class PointDocuments {
             MinutesAccess minutesAccess,
             MinutesPdf minutes,
             VisibleDossiers dossiers,
-            DossierPaper dossierPaper,
+            DossierPdf dossierPdf,
             VisibleYears years,
             ReadSheet sheets,
             ReadDocument evidence,
@@ -75,7 +75,7 @@ class PointDocuments {
         this.minutesAccess = minutesAccess;
         this.minutes = minutes;
         this.dossiers = dossiers;
-        this.dossierPaper = dossierPaper;
+        this.dossierPdf = dossierPdf;
         this.years = years;
         this.sheets = sheets;
         this.evidence = evidence;
@@ -147,7 +147,7 @@ class PointDocuments {
                 .filter(it -> it.path("form").asString("").equals("submit-milestone"))
                 .flatMap(it -> it.path("evidence").propertyNames().stream())
                 .toList();
-        return withAnnexes(request, dossierPaper.print(initiative, dossier), annexes);
+        return withAnnexes(request, dossierPdf.print(initiative, dossier), annexes);
     }
 
     private List<PackDocument> year(Request request, VisibleYears.Frozen paper) throws IOException {

@@ -31,7 +31,7 @@ public class CheckFoundations {
         List<RuleMessage> told = missing.isEmpty() ? List.of(new RuleMessage("founding.all-there", List.of())) : missing;
         PhaseCheck check = new PhaseCheck(
                 PhaseCheck.Kind.READINESS, missing.isEmpty(), told, missing, "designed-things", List.of());
-        checks.keep(initiative, Phase.IMPLEMENTATION, round, check, List.of());
+        checks.save(initiative, Phase.IMPLEMENTATION, round, check, List.of());
         return check.met();
     }
 }

@@ -43,14 +43,14 @@ public class CheckMobilisation {
                         : List.of(NotAssessed.of("MEMBER_KINDS"));
         PhaseCheck actorKinds =
                 new PhaseCheck(PhaseCheck.Kind.ACTOR_KINDS, kinds.met(), missing, missing, "actor-kinds", List.of());
-        checks.keep(initiative, Phase.MOBILISATION, round, actorKinds, Map.of("missing", kinds.missing()));
+        checks.save(initiative, Phase.MOBILISATION, round, actorKinds, Map.of("missing", kinds.missing()));
 
         JsonNode assessment = entries.newest(initiative, "assess-environment")
                 .<JsonNode>map(FormEntry::data)
                 .orElse(null);
         if (assessment == null) {
             List<RuleMessage> unknown = List.of(NotAssessed.of("environment"));
-            checks.keep(
+            checks.save(
                     initiative,
                     Phase.MOBILISATION,
                     round,
@@ -67,7 +67,7 @@ public class CheckMobilisation {
         var evaluation = decisions.evaluate(
                 processDefinitionId, EnvironmentViability.DECISION, EnvironmentViability.inputs(assessment));
         PhaseCheck environment = EnvironmentViability.check(evaluation);
-        checks.keep(initiative, Phase.MOBILISATION, round, environment, evaluation.inputs());
+        checks.save(initiative, Phase.MOBILISATION, round, environment, evaluation.inputs());
         return kinds.met() && environment.met();
     }
 }

@@ -38,7 +38,7 @@ public class CheckReadiness {
                 evaluation, form -> entries.newest(initiative, form).isPresent());
         boolean complete = found.gaps().stream().noneMatch(it -> NotAssessed.is(it.key()));
         PhaseCheck readiness = complete ? found : found.precededBy(RuleMessage.of("creation.check.steps-not-entered"));
-        checks.keep(initiative, Phase.STRUCTURING, round, readiness, inputs);
+        checks.save(initiative, Phase.STRUCTURING, round, readiness, inputs);
         return readiness.met();
     }
 

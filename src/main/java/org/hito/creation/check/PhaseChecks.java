@@ -27,7 +27,7 @@ public class PhaseChecks {
     }
 
     /** Stores and logs the result, unless it is unchanged. */
-    void keep(UUID initiative, Phase phase, int round, PhaseCheck check, Object inputs) {
+    void save(UUID initiative, Phase phase, int round, PhaseCheck check, Object inputs) {
         if (of(initiative, phase, round).contains(check)) {
             return;
         }

@@ -39,14 +39,14 @@ public class AddTeamMember
                     @Nullable
                     String role) {}
 
-    private final Naming naming;
+    private final DirectorChangeAccess directorChangeAccess;
     private final TeamRoster roster;
     private final TeamMembership membership;
     private final InitiativeLocks locks;
     private final People people;
 
-    AddTeamMember(Naming naming, TeamRoster roster, TeamMembership membership, InitiativeLocks locks, People people) {
-        this.naming = naming;
+    AddTeamMember(DirectorChangeAccess directorChangeAccess, TeamRoster roster, TeamMembership membership, InitiativeLocks locks, People people) {
+        this.directorChangeAccess = directorChangeAccess;
         this.roster = roster;
         this.membership = membership;
         this.locks = locks;
@@ -55,7 +55,7 @@ public class AddTeamMember
 
     @Override
     public Permission permission(DirectedInitiative subject) {
-        return naming.permissionToChangeTeam(subject.initiative())
+        return directorChangeAccess.permissionToChangeTeam(subject.initiative())
                 .unless(!subject.initiative().status().open(), () -> new StateMoved("problem.initiative-is.CLOSED"));
     }
 

@@ -23,13 +23,13 @@ class EndMemberships {
     private final Team team;
     private final TeamMembership membership;
     private final Initiatives initiatives;
-    private final HandOver handOver;
+    private final HandOverInitiative handOverInitiative;
 
-    EndMemberships(Team team, TeamMembership membership, Initiatives initiatives, HandOver handOver) {
+    EndMemberships(Team team, TeamMembership membership, Initiatives initiatives, HandOverInitiative handOverInitiative) {
         this.team = team;
         this.membership = membership;
         this.initiatives = initiatives;
-        this.handOver = handOver;
+        this.handOverInitiative = handOverInitiative;
     }
 
     @EventListener
@@ -56,7 +56,7 @@ class EndMemberships {
     private void end(Team.Member member) {
         Initiative initiative = initiatives.get(member.initiative());
         if (member.role() == TeamRole.DIRECTOR && member.person().equals(initiative.standIn())) {
-            handOver.back(initiative, null);
+            handOverInitiative.returnToDirector(initiative, null);
         } else {
             membership.leave(member.initiative(), member.person(), member.role(), null);
         }

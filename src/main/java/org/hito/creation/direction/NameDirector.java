@@ -43,23 +43,23 @@ import org.springframework.ui.Model;
 @Irreversible(value = "confirm.name-successor", field = "kind", option = "SUCCESSOR")
 public class NameDirector implements FormCommand<DirectedInitiative, DirectedInitiative> {
 
-    private final Naming naming;
-    private final SeatsInTheWay seats;
-    private final HandOver handOver;
+    private final DirectorChangeAccess directorChangeAccess;
+    private final DirectorSeatConflicts seats;
+    private final HandOverInitiative handOverInitiative;
     private final People people;
     private final CommunityCalendar calendar;
     private final MessageSource messages;
 
     NameDirector(
-            Naming naming,
-            SeatsInTheWay seats,
-            HandOver handOver,
+            DirectorChangeAccess directorChangeAccess,
+            DirectorSeatConflicts seats,
+            HandOverInitiative handOverInitiative,
             People people,
             CommunityCalendar calendar,
             MessageSource messages) {
-        this.naming = naming;
+        this.directorChangeAccess = directorChangeAccess;
         this.seats = seats;
-        this.handOver = handOver;
+        this.handOverInitiative = handOverInitiative;
         this.people = people;
         this.calendar = calendar;
         this.messages = messages;
@@ -67,7 +67,7 @@ public class NameDirector implements FormCommand<DirectedInitiative, DirectedIni
 
     @Override
     public Permission permission(DirectedInitiative subject) {
-        return naming.permission(subject.initiative());
+        return directorChangeAccess.permission(subject.initiative());
     }
 
     @Override
@@ -83,7 +83,7 @@ public class NameDirector implements FormCommand<DirectedInitiative, DirectedIni
                         && (!it.has(Role.ADMINISTRATOR)
                                 || it.has(Role.DIRECTOR)
                                         && !it.id().equals(people.current().id())))
-                .filter(it -> !naming.directs(initiative, it.id()))
+                .filter(it -> !directorChangeAccess.directs(initiative, it.id()))
                 .map(it -> new FormOption(
                         it.username(),
                         seated.contains(it.id())
@@ -105,8 +105,8 @@ public class NameDirector implements FormCommand<DirectedInitiative, DirectedIni
                         form.kind() == DirectionKind.STAND_IN && person.equals(initiative.director()),
                         () -> new StateMoved("problem.former-director-stands-in"))
                 .require();
-        handOver.to(initiative, person, form.kind() == DirectionKind.STAND_IN ? form.until() : null, form.grounds());
-        return naming.changed(initiative);
+        handOverInitiative.to(initiative, person, form.kind() == DirectionKind.STAND_IN ? form.until() : null, form.grounds());
+        return directorChangeAccess.changed(initiative);
     }
 
     @Override
@@ -117,7 +117,7 @@ public class NameDirector implements FormCommand<DirectedInitiative, DirectedIni
 
     @Override
     public Redirect redirect(DirectedInitiative subject, DirectedInitiative changed, Redirect standard) {
-        return naming.redirect(changed, standard).notice("creation.direction.named", "good");
+        return directorChangeAccess.redirect(changed, standard).notice("creation.direction.named", "good");
     }
 
     /** Warns if the chosen person would lose a vote in the council. */

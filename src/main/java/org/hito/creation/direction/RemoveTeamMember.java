@@ -43,14 +43,14 @@ public class RemoveTeamMember
      */
     public record Removal(DirectedInitiative subject, String username, String role, String successor) {}
 
-    private final Naming naming;
+    private final DirectorChangeAccess directorChangeAccess;
     private final Team team;
     private final TeamMembership membership;
     private final InitiativeLocks locks;
     private final People people;
 
-    RemoveTeamMember(Naming naming, Team team, TeamMembership membership, InitiativeLocks locks, People people) {
-        this.naming = naming;
+    RemoveTeamMember(DirectorChangeAccess directorChangeAccess, Team team, TeamMembership membership, InitiativeLocks locks, People people) {
+        this.directorChangeAccess = directorChangeAccess;
         this.team = team;
         this.membership = membership;
         this.locks = locks;
@@ -60,7 +60,7 @@ public class RemoveTeamMember
     @Override
     public Removal find(Target target) {
         return new Removal(
-                naming.find(target),
+                directorChangeAccess.find(target),
                 target.text("username"),
                 Objects.requireNonNullElse(target.parameter("role"), ""),
                 Objects.requireNonNullElse(target.parameter("successor"), ""));
@@ -68,12 +68,12 @@ public class RemoveTeamMember
 
     @Override
     public String page(Removal removal) {
-        return naming.page(removal.subject());
+        return directorChangeAccess.page(removal.subject());
     }
 
     @Override
     public Permission permission(Removal removal) {
-        return naming.permissionToChangeTeam(removal.subject().initiative());
+        return directorChangeAccess.permissionToChangeTeam(removal.subject().initiative());
     }
 
     @Override

@@ -37,13 +37,13 @@ public class TeamRoster {
 
     private final Team team;
     private final People people;
-    private final Naming naming;
+    private final DirectorChangeAccess directorChangeAccess;
     private final InitiativeAccess access;
 
-    TeamRoster(Team team, People people, Naming naming, InitiativeAccess access) {
+    TeamRoster(Team team, People people, DirectorChangeAccess directorChangeAccess, InitiativeAccess access) {
         this.team = team;
         this.people = people;
-        this.naming = naming;
+        this.directorChangeAccess = directorChangeAccess;
         this.access = access;
     }
 
@@ -83,7 +83,7 @@ public class TeamRoster {
         String name = person.displayName();
         return Permission.granted()
                 .unless(
-                        person.id().equals(people.current().id()) && !naming.leads(initiative),
+                        person.id().equals(people.current().id()) && !directorChangeAccess.leads(initiative),
                         () -> new NotAllowed("problem.team-self"))
                 .unless(person.has(Role.AUDITOR), () -> new StateMoved("problem.team-auditor", name))
                 .unless(

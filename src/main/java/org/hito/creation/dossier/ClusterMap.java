@@ -54,7 +54,7 @@ public record ClusterMap(int width, int height, List<Heading> headings, List<Box
             boolean low) {
 
         /** Where connections attach: the side facing the middle or, for support, the top edge between both columns. */
-        int doorX() {
+        int anchorX() {
             return switch (role) {
                 case INPUT -> x + width;
                 case OUTPUT -> x;
@@ -62,7 +62,7 @@ public record ClusterMap(int width, int height, List<Heading> headings, List<Box
             };
         }
 
-        int doorY() {
+        int anchorY() {
             return role == Role.SUPPORT ? y : y + height / 2;
         }
     }
@@ -163,10 +163,10 @@ public record ClusterMap(int width, int height, List<Heading> headings, List<Box
                         number,
                         from.number(),
                         to.number(),
-                        from.doorX(),
-                        from.doorY(),
-                        to.doorX(),
-                        to.doorY(),
+                        from.anchorX(),
+                        from.anchorY(),
+                        to.anchorX(),
+                        to.anchorY(),
                         link.path("strength").asString("LOW"),
                         link.path("critical").asBoolean(false)));
             }

@@ -87,23 +87,23 @@ class CorrectRegistration {
 
     Permission permission(Initiative initiative) {
         return access.permission(initiative, TeamRole.DIRECTOR)
-                .and(BeforeSubmission.permission(initiative, Phase.MOBILISATION));
+                .and(PhaseCorrectionRule.permission(initiative, Phase.MOBILISATION));
     }
 
-    TaskForms.Handed handed(Initiative initiative) {
+    TaskForms.Handed form(Initiative initiative) {
         permission(initiative).require();
-        return handed(initiative, kept(initiative.id()));
+        return form(initiative, storedRegistration(initiative.id()));
     }
 
-    private Registrations.Kept kept(UUID initiative) {
+    private Registrations.StoredRegistration storedRegistration(UUID initiative) {
         return registrations.of(initiative).orElseThrow(() -> new NotFound("problem.step-not-found"));
     }
 
-    private TaskForms.Handed handed(Initiative initiative, Registrations.Kept kept) {
+    private TaskForms.Handed form(Initiative initiative, Registrations.StoredRegistration storedRegistration) {
         return reason.askedIn(forms.again(
-                        deployed.in(kept.deployment(), Registrations.FORM),
+                        deployed.in(storedRegistration.deployment(), Registrations.FORM),
                         new FormPrefill(null, options.all()),
-                        kept.data(),
+                        storedRegistration.data(),
                         new Topic(initiative.id(), null))
                 .showing(SHOWN));
     }
@@ -113,8 +113,8 @@ class CorrectRegistration {
         // The lock makes a concurrent submission of the milestone wait.
         Initiative initiative = initiatives.change(id, it -> it);
         permission(initiative).require();
-        Registrations.Kept before = kept(id);
-        TaskForms.Handed handed = handed(initiative, before);
+        Registrations.StoredRegistration before = storedRegistration(id);
+        TaskForms.Handed handed = form(initiative, before);
         StaleForm.reject(handed, sent, ChangeLog.ofInitiative(id, "initiative.registration-corrected"));
         ObjectNode accepted =
                 submission.accept(handed.schema(), sent, handed.initial(), id).data();
@@ -130,7 +130,7 @@ class CorrectRegistration {
                 .put("activityName", initiative.activityName())
                 .put("territory", initiative.territory());
         TaskForms.Handed form = forms.again(
-                deployed.in(kept(initiative.id()).deployment(), Registrations.FORM),
+                deployed.in(storedRegistration(initiative.id()).deployment(), Registrations.FORM),
                 FormPrefill.NONE,
                 current,
                 new Topic(initiative.id(), initiative.id()));
@@ -139,12 +139,12 @@ class CorrectRegistration {
 
     /** Stores the validated answers to {@link #description}. The caller has locked the initiative. */
     void describe(UUID id, FormInput input, String grounds) {
-        Registrations.Kept before = kept(id);
+        Registrations.StoredRegistration before = storedRegistration(id);
         store(id, before, before.data().deepCopy().setAll(input.data()), grounds, input.form());
     }
 
     private void store(
-            UUID id, Registrations.Kept before, ObjectNode answers, String grounds, TaskForms.Handed handed) {
+            UUID id, Registrations.StoredRegistration before, ObjectNode answers, String grounds, TaskForms.Handed handed) {
         ObjectNode after = (ObjectNode) json.readTree(answers.toString());
         ObjectNode changes = AnswerChanges.between(before.data(), after);
         if (changes.isEmpty()) {

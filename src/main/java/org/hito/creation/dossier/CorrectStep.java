@@ -8,7 +8,7 @@ import java.util.UUID;
 import org.hito.audit.ChangeLog;
 import org.hito.command.FormVersion;
 import org.hito.council.advisory.Consultations;
-import org.hito.creation.check.CheckAgain;
+import org.hito.creation.check.RerunPhaseChecks;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.MilestoneStatus;
@@ -40,28 +40,28 @@ class CorrectStep {
 
     private final Dossiers dossiers;
     private final CorrectForm forms;
-    private final CheckAgain checkAgain;
+    private final RerunPhaseChecks rerunPhaseChecks;
     private final Consultations consultations;
     private final Initiatives initiatives;
-    private final ObjectProvider<ToldBeforehand> told;
+    private final ObjectProvider<CorrectionWarnings> told;
 
     CorrectStep(
             Dossiers dossiers,
             CorrectForm forms,
-            CheckAgain checkAgain,
+            RerunPhaseChecks rerunPhaseChecks,
             Consultations consultations,
             Initiatives initiatives,
-            ObjectProvider<ToldBeforehand> told) {
+            ObjectProvider<CorrectionWarnings> told) {
         this.dossiers = dossiers;
         this.forms = forms;
-        this.checkAgain = checkAgain;
+        this.rerunPhaseChecks = rerunPhaseChecks;
         this.consultations = consultations;
         this.initiatives = initiatives;
         this.told = told;
     }
 
     /** Returns the permission to correct each step of a phase, by its form. */
-    Map<String, Permission> leaves(Initiative initiative, Phase phase) {
+    Map<String, Permission> permissions(Initiative initiative, Phase phase) {
         List<FormEntry> steps = dossiers.of(initiative.id(), phase).stream()
                 .map(Dossiers.Step::entry)
                 .toList();
@@ -74,7 +74,7 @@ class CorrectStep {
     private Permission permission(Initiative initiative, Phase phase, FormEntry step, Set<String> mine) {
         return Permission.granted()
                 .unless(!mine.contains(step.task()), () -> new NotAllowed("problem.correction-not-yours"))
-                .and(BeforeSubmission.permission(initiative, phase))
+                .and(PhaseCorrectionRule.permission(initiative, phase))
                 .unless(
                         isOneOfSeveral(step) || !forms.follows(step.form()),
                         () -> new StateMoved("problem.correction-has-followed"))
@@ -94,11 +94,11 @@ class CorrectStep {
                 && !consultations.of(initiative.id(), phase).isEmpty();
     }
 
-    TaskForms.Handed handed(Initiative initiative, String form) {
+    TaskForms.Handed form(Initiative initiative, String form) {
         return forms.handed(found(initiative, form).entry());
     }
 
-    List<String> toldBeforehand(Initiative initiative, String form, ObjectNode sent) {
+    List<String> warnings(Initiative initiative, String form, ObjectNode sent) {
         FormEntry before = found(initiative, form).entry();
         AnswersCorrected correction =
                 new AnswersCorrected(before, forms.handed(before).schema(), sent, "");
@@ -126,6 +126,6 @@ class CorrectStep {
         }
         String processDefinition = forms.execute(found.entry(), sent);
         int round = initiative.milestone(found.phase()).round() + 1;
-        checkAgain.execute(id, found.phase(), round, processDefinition);
+        rerunPhaseChecks.execute(id, found.phase(), round, processDefinition);
     }
 }

@@ -65,19 +65,19 @@ public class DossierContent {
                 .put("activityName", initiative.activityName());
         content.put("phase", phase.name()).put("round", round);
         if (phase == Phase.MOBILISATION) {
-            registrations.of(initiative.id()).ifPresent(kept -> content.putObject("registration")
-                    .put("deployment", kept.deployment())
-                    .put("formVersion", kept.formVersion())
+            registrations.of(initiative.id()).ifPresent(storedRegistration -> content.putObject("registration")
+                    .put("deployment", storedRegistration.deployment())
+                    .put("formVersion", storedRegistration.formVersion())
                     .put(
                             "author",
-                            Objects.requireNonNullElseGet(kept.correctedBy(), () -> directions.first(initiative))
+                            Objects.requireNonNullElseGet(storedRegistration.correctedBy(), () -> directions.first(initiative))
                                     .toString())
                     .put(
                             "at",
-                            Objects.requireNonNullElse(kept.correctedAt(), initiative.registeredAt())
+                            Objects.requireNonNullElse(storedRegistration.correctedAt(), initiative.registeredAt())
                                     .toString())
-                    .put("earlierVersions", kept.corrections())
-                    .set("data", kept.data()));
+                    .put("earlierVersions", storedRegistration.corrections())
+                    .set("data", storedRegistration.data()));
         }
         ArrayNode entries = content.putArray("entries");
         dossiers.of(initiative.id(), phase).forEach(step -> entries.add(entry(initiative.id(), step)));

@@ -25,27 +25,27 @@ public final class NamedOrganisations {
     /** Returns their names by field path. */
     public static Map<String, String> in(FormSchema schema, ObjectNode data) {
         NamedOrganisations names = new NamedOrganisations(it -> it);
-        names.look(schema.fields(), data, "");
+        names.visit(schema.fields(), data, "");
         return names.found;
     }
 
     /** Returns a copy of the answers with the names replaced. */
-    static ObjectNode called(FormSchema schema, ObjectNode data, UnaryOperator<String> called) {
+    static ObjectNode renamed(FormSchema schema, ObjectNode data, UnaryOperator<String> called) {
         ObjectNode copy = data.deepCopy();
-        new NamedOrganisations(called).look(schema.fields(), copy, "");
+        new NamedOrganisations(called).visit(schema.fields(), copy, "");
         return copy;
     }
 
-    private void look(List<FormField> fields, JsonNode data, String above) {
+    private void visit(List<FormField> fields, JsonNode data, String above) {
         for (FormField field : fields) {
             JsonNode value = field.hasKey() ? data.path(field.key()) : data;
             String place = above + "." + field.key();
             if (value.isArray()) {
                 for (int i = 0; i < value.size(); i++) {
-                    look(field.children(), value.get(i), place + i);
+                    visit(field.children(), value.get(i), place + i);
                 }
             } else if (!field.children().isEmpty()) {
-                look(field.children(), value, place);
+                visit(field.children(), value, place);
             } else if (ORGANISATION.equals(field.properties().get(KIND))
                     && data instanceof ObjectNode answers
                     && !value.asString("").isBlank()) {

@@ -38,9 +38,9 @@ import tools.jackson.databind.node.ObjectNode;
 public class ReadDossier {
 
     private final DossierContent content;
-    private final DossierSeal seal;
+    private final DossierVerifier seal;
     private final FormTitles forms;
-    private final DossierPictures pictures;
+    private final DossierCharts pictures;
     private final DossierOpinions opinions;
     private final Documents documents;
     private final People people;
@@ -51,9 +51,9 @@ public class ReadDossier {
 
     ReadDossier(
             DossierContent content,
-            DossierSeal seal,
+            DossierVerifier seal,
             FormTitles forms,
-            DossierPictures pictures,
+            DossierCharts pictures,
             DossierOpinions opinions,
             Documents documents,
             People people,
@@ -153,7 +153,7 @@ public class ReadDossier {
                 entry.path("earlierVersions").asInt(0),
                 FormValues.of(
                         schema,
-                        called(schema, data, renamed),
+                        withCurrentNames(schema, data, renamed),
                         id -> document(initiative, id, changed.contains(id)),
                         messages,
                         locale()),
@@ -164,10 +164,10 @@ public class ReadDossier {
     }
 
     /** Shows each renamed organisation with its current name and the name that was typed. */
-    private ObjectNode called(FormSchema schema, ObjectNode data, Map<String, String> renamed) {
+    private ObjectNode withCurrentNames(FormSchema schema, ObjectNode data, Map<String, String> renamed) {
         return renamed.isEmpty()
                 ? data
-                : NamedOrganisations.called(schema, data, typed -> {
+                : NamedOrganisations.renamed(schema, data, typed -> {
                     String now = renamed.get(PlainName.of(typed));
                     return now == null || PlainName.of(now).equals(PlainName.of(typed))
                             ? typed

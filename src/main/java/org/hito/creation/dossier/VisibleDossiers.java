@@ -25,19 +25,19 @@ public class VisibleDossiers {
     private final RoundAccess rounds;
     private final FrozenDossiers frozen;
     private final ReadDossier read;
-    private final Corrections corrections;
+    private final DossierCorrections dossierCorrections;
 
     VisibleDossiers(
             InitiativeAccess access,
             RoundAccess rounds,
             FrozenDossiers frozen,
             ReadDossier read,
-            Corrections corrections) {
+            DossierCorrections dossierCorrections) {
         this.access = access;
         this.rounds = rounds;
         this.frozen = frozen;
         this.read = read;
-        this.corrections = corrections;
+        this.dossierCorrections = dossierCorrections;
     }
 
     /** Returns the initiative if the user may read its dossiers. */
@@ -63,7 +63,7 @@ public class VisibleDossiers {
      */
     public DossierView of(Initiative initiative, Phase phase, @Nullable Integer round) {
         if (round == null && seesWork(initiative)) {
-            return corrections.offered(initiative, read.live(initiative, phase));
+            return dossierCorrections.offered(initiative, read.live(initiative, phase));
         }
         return read.frozen(frozen(initiative, phase, round));
     }
@@ -86,9 +86,9 @@ public class VisibleDossiers {
      *
      * @param component number of the selected component, or null
      */
-    public Optional<MapReading> map(Initiative initiative, MapReading.View view, @Nullable Integer component) {
+    public Optional<ClusterMapView> map(Initiative initiative, ClusterMapView.View view, @Nullable Integer component) {
         return readable(initiative).contains(Phase.STRATEGY)
-                ? MapReading.of(of(initiative, Phase.STRATEGY, null), view, component)
+                ? ClusterMapView.of(of(initiative, Phase.STRATEGY, null), view, component)
                 : Optional.empty();
     }
 

@@ -50,7 +50,7 @@ public record BringInInitiativeForm(
         @Nullable LocalDate plannedM2,
         @Nullable LocalDate plannedM3,
         @Nullable LocalDate plannedM4,
-        @Nullable List<ActorRow> actors,
+        @Nullable List<ParticipantRow> actors,
         @Nullable List<CommitmentRow> commitments,
         @Nullable List<CashRow> cash,
         @Nullable List<ActionRow> actions,
@@ -59,7 +59,7 @@ public record BringInInitiativeForm(
 
     record Municipality(String municipality, @Nullable String department) {}
 
-    record ActorRow(
+    record ParticipantRow(
             String name,
             @Nullable String taxId,
             ActorKind kind,

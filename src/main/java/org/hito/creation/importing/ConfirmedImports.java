@@ -19,19 +19,19 @@ class ConfirmedImports implements ImportApproval {
     /** While such a record of an annulled import stays, its earlier decision still needs the council's confirmation. */
     private static final Set<String> DECIDED_TYPES = Set.of("project", "annual-plan", "indicator");
 
-    private final PastImports imports;
-    private final ArrivalRegister arrivals;
+    private final ImportedWorkbooks imports;
+    private final InitiativeImportTable arrivals;
     private final ImportQuestions questions;
-    private final AskToConfirm ask;
+    private final RequestImportConfirmation ask;
     private final RoundsOfInitiative rounds;
     private final Initiatives initiatives;
     private final CurrentActor actor;
 
     ConfirmedImports(
-            PastImports imports,
-            ArrivalRegister arrivals,
+            ImportedWorkbooks imports,
+            InitiativeImportTable arrivals,
             ImportQuestions questions,
-            AskToConfirm ask,
+            RequestImportConfirmation ask,
             RoundsOfInitiative rounds,
             Initiatives initiatives,
             CurrentActor actor) {
@@ -47,13 +47,13 @@ class ConfirmedImports implements ImportApproval {
     @Override
     public boolean isNeeded(ImportBatch batch) {
         return imports.find(batch.id())
-                .filter(it -> it.confirmation() == Arrival.Confirmation.CONFIRMED)
+                .filter(it -> it.confirmation() == InitiativeImport.Confirmation.CONFIRMED)
                 .isPresent();
     }
 
     @Override
     public UUID ask(ImportBatch batch, String grounds) {
-        PastImport past = imports.find(batch.id()).orElseThrow();
+        ImportedWorkbook past = imports.find(batch.id()).orElseThrow();
         if (past.annulmentItem() != null) {
             throw StateMoved.slip("problem.past-annulment-asked");
         }
@@ -64,7 +64,7 @@ class ConfirmedImports implements ImportApproval {
 
     @Override
     public void annulled(ImportBatch batch, String grounds, Set<String> keptTypes) {
-        PastImport past = imports.find(batch.id()).orElse(null);
+        ImportedWorkbook past = imports.find(batch.id()).orElse(null);
         if (past == null || (past.isPending() && !Collections.disjoint(keptTypes, DECIDED_TYPES))) {
             return;
         }
@@ -75,7 +75,7 @@ class ConfirmedImports implements ImportApproval {
         }
         // The same vote may also be about the arrival or other workbooks. It is opened again without this one.
         rounds.takeBack(item, grounds);
-        List<PastImport> others = imports.ofItem(item);
+        List<ImportedWorkbook> others = imports.ofItem(item);
         if (arrivals.ofItem(item).isPresent()) {
             ask.ask(past.initiative());
         } else if (!others.isEmpty()) {

@@ -45,7 +45,7 @@ import tools.jackson.databind.node.ObjectNode;
         notice = "creation.arrival.study.done",
         back = "/initiatives/{id}")
 @CommandForm(title = "creation.arrival.study", lead = "creation.arrival.study.lead")
-public class ContinuePhase implements FormCommand<ArrivalSubject, Arrival> {
+public class ContinuePhase implements FormCommand<InitiativeImportContext, InitiativeImport> {
 
     static final String EVENT = "initiative.study-attached";
 
@@ -113,14 +113,14 @@ public class ContinuePhase implements FormCommand<ArrivalSubject, Arrival> {
     }
 
     @Override
-    public Permission permission(ArrivalSubject subject) {
+    public Permission permission(InitiativeImportContext subject) {
         return access.permission(subject.initiative(), TeamRole.DIRECTOR)
-                .unless(subject.recorded() == null, NotBroughtIn::new)
+                .unless(subject.recorded() == null, InitiativeNotImported::new)
                 .and(subject.initiative().status().work());
     }
 
     @Override
-    public Permission precondition(ArrivalSubject subject) {
+    public Permission precondition(InitiativeImportContext subject) {
         Initiative initiative = subject.initiative();
         boolean attached = entries.newest(initiative.id(), "attach-study").isPresent();
         return Permission.granted()
@@ -128,7 +128,7 @@ public class ContinuePhase implements FormCommand<ArrivalSubject, Arrival> {
     }
 
     /** Empty once the milestone of that phase has been submitted. */
-    private List<StepSkips.SkippableStep> steps(ArrivalSubject subject) {
+    private List<StepSkips.SkippableStep> steps(InitiativeImportContext subject) {
         Phase phase = subject.arrival().phase();
         return phase == null || subject.initiative().milestone(phase).round() > 0
                 ? List.of()
@@ -137,7 +137,7 @@ public class ContinuePhase implements FormCommand<ArrivalSubject, Arrival> {
     }
 
     @Override
-    public FormPrefill prefill(ArrivalSubject subject) {
+    public FormPrefill prefill(InitiativeImportContext subject) {
         return new FormPrefill(
                 null,
                 Map.of(
@@ -148,10 +148,10 @@ public class ContinuePhase implements FormCommand<ArrivalSubject, Arrival> {
     }
 
     @Override
-    public Arrival execute(ArrivalSubject subject, FormInput input) {
-        Arrival arrival = subject.arrival();
-        UUID id = initiatives.change(arrival.initiative(), it -> it).id();
-        LocalDate arrivedOn = calendar.dayOf(arrival.broughtAt());
+    public InitiativeImport execute(InitiativeImportContext subject, FormInput input) {
+        InitiativeImport initiativeImport = subject.arrival();
+        UUID id = initiatives.change(initiativeImport.initiative(), it -> it).id();
+        LocalDate arrivedOn = calendar.dayOf(initiativeImport.broughtAt());
         Study study =
                 input.validate(Study.class, answers -> answers
                         .day("finishedOn")
@@ -159,7 +159,7 @@ public class ContinuePhase implements FormCommand<ArrivalSubject, Arrival> {
                         .map(it -> FieldError.notAfter("finishedOn", arrivedOn))
                         .stream()
                         .toList());
-        String process = PhaseModels.process(Objects.requireNonNull(arrival.phase()));
+        String process = PhaseModels.process(Objects.requireNonNull(initiativeImport.phase()));
         ObjectNode shown = input.data().deepCopy();
         shown.remove(LAST_STEP);
         entries.bring(id, process, input.form().form(), shown, actor.person(), clock.instant());
@@ -170,6 +170,6 @@ public class ContinuePhase implements FormCommand<ArrivalSubject, Arrival> {
         String grounds = texts.getMessage(
                 "creation.arrival.study.waiver", new Object[] {study.study()}, LocaleContextHolder.getLocale());
         skips.skip(id, process, STUDY_STEPS, study.lastStep(), grounds);
-        return arrival;
+        return initiativeImport;
     }
 }

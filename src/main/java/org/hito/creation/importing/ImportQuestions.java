@@ -31,12 +31,12 @@ class ImportQuestions implements TitleTemplates {
     private static final String REQUEST = "creation.past.item.request";
     private static final String ANNULMENT_REQUEST = "creation.past.annulment.request";
 
-    private final PastImports imports;
+    private final ImportedWorkbooks imports;
     private final PutToVote council;
     private final AuditLog auditLog;
     private final MessageSource texts;
 
-    ImportQuestions(PastImports imports, PutToVote council, AuditLog auditLog, MessageSource texts) {
+    ImportQuestions(ImportedWorkbooks imports, PutToVote council, AuditLog auditLog, MessageSource texts) {
         this.imports = imports;
         this.council = council;
         this.auditLog = auditLog;
@@ -44,7 +44,7 @@ class ImportQuestions implements TitleTemplates {
     }
 
     /** The part of a question that lists the decisions of these imports. Empty if they brought none. */
-    List<String> describe(List<PastImport> all) {
+    List<String> describe(List<ImportedWorkbook> all) {
         List<String> decisions = all.stream()
                 .flatMap(it -> it.summary().lines())
                 .map(it -> "• " + it)
@@ -57,12 +57,12 @@ class ImportQuestions implements TitleTemplates {
     }
 
     /** Opens a vote on these imports alone. */
-    void askToConfirm(Initiative initiative, List<PastImport> all) {
+    void askToConfirm(Initiative initiative, List<ImportedWorkbook> all) {
         UUID item = ask(initiative, CONFIRM, describe(all), ASKED);
-        all.forEach(it -> imports.update(it, Arrival.Confirmation.ASKED, item));
+        all.forEach(it -> imports.update(it, InitiativeImport.Confirmation.ASKED, item));
     }
 
-    UUID askToAnnul(Initiative initiative, PastImport past, String grounds) {
+    UUID askToAnnul(Initiative initiative, ImportedWorkbook past, String grounds) {
         return ask(
                 initiative,
                 ANNUL,
@@ -91,7 +91,7 @@ class ImportQuestions implements TitleTemplates {
     }
 
     @Override
-    public List<String> beginnings(Locale language) {
+    public List<String> prefixes(Locale language) {
         return Stream.of(CONFIRM, ANNUL)
                 .map(it -> texts.getMessage(it, null, language) + " ")
                 .toList();

@@ -31,16 +31,16 @@ import tools.jackson.databind.node.ObjectNode;
         operation = "arrival_minutes",
         notice = "creation.arrival.minutes.done")
 @CommandForm(title = "creation.arrival.minutes", lead = "creation.arrival.minutes.lead")
-public class RecordMinutes implements FormCommand<ArrivalSubject, PassedMilestone> {
+public class RecordMinutes implements FormCommand<InitiativeImportContext, PassedMilestone> {
 
-    private final ArrivalRegister arrivals;
+    private final InitiativeImportTable arrivals;
     private final InitiativeAccess access;
     private final AuditLog auditLog;
     private final MessageSource texts;
     private final JsonMapper json;
 
     RecordMinutes(
-            ArrivalRegister arrivals, InitiativeAccess access, AuditLog auditLog, MessageSource texts, JsonMapper json) {
+            InitiativeImportTable arrivals, InitiativeAccess access, AuditLog auditLog, MessageSource texts, JsonMapper json) {
         this.arrivals = arrivals;
         this.access = access;
         this.auditLog = auditLog;
@@ -49,17 +49,17 @@ public class RecordMinutes implements FormCommand<ArrivalSubject, PassedMileston
     }
 
     @Override
-    public Permission permission(ArrivalSubject subject) {
-        Arrival arrival = subject.recorded();
+    public Permission permission(InitiativeImportContext subject) {
+        InitiativeImport initiativeImport = subject.recorded();
         return access.permission(subject.initiative(), TeamRole.DIRECTOR)
-                .unless(arrival == null, NotBroughtIn::new)
+                .unless(initiativeImport == null, InitiativeNotImported::new)
                 .unless(
-                        arrival != null && arrival.passed().isEmpty(),
+                        initiativeImport != null && initiativeImport.passed().isEmpty(),
                         () -> new StateMoved("problem.arrival-nothing-passed"));
     }
 
     @Override
-    public FormPrefill prefill(ArrivalSubject subject) {
+    public FormPrefill prefill(InitiativeImportContext subject) {
         List<PassedMilestone> passed = subject.arrival().passed();
         ObjectNode data = json.createObjectNode();
         passed.stream()
@@ -87,13 +87,13 @@ public class RecordMinutes implements FormCommand<ArrivalSubject, PassedMileston
     }
 
     @Override
-    public PassedMilestone execute(ArrivalSubject subject, FormInput input) {
+    public PassedMilestone execute(InitiativeImportContext subject, FormInput input) {
         UUID id = subject.initiative().id();
         RecordMinutesForm form = input.validate(RecordMinutesForm.class);
         PassedMilestone before = subject.arrival().passed().stream()
                 .filter(it -> it.phase() == form.milestone())
                 .findFirst()
-                .orElseThrow(NotBroughtIn::new);
+                .orElseThrow(InitiativeNotImported::new);
         Set<String> files = new LinkedHashSet<>(before.files());
         files.addAll(form.files() == null ? List.of() : form.files());
         PassedMilestone after = new PassedMilestone(
@@ -102,7 +102,7 @@ public class RecordMinutes implements FormCommand<ArrivalSubject, PassedMileston
                 form.decidedBy().strip(),
                 form.minutes().strip(),
                 List.copyOf(files));
-        arrivals.tell(id, after);
+        arrivals.saveMilestone(id, after);
         auditLog.record(AuditEntry.of(AuditStream.initiative(id), "initiative.earlier-minutes")
                 .with("milestone", after.phase().milestone())
                 .with("decidedBy", after.decidedBy())

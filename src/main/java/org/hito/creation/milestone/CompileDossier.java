@@ -39,7 +39,7 @@ public class CompileDossier {
     private final Initiatives initiatives;
     private final DossierContent content;
     private final FrozenDossiers frozen;
-    private final ItemText itemText;
+    private final MilestoneItemTexts milestoneItemTexts;
     private final ActorRegister register;
     private final OpenItem openItem;
     private final NotifyDelay delay;
@@ -50,7 +50,7 @@ public class CompileDossier {
             Initiatives initiatives,
             DossierContent content,
             FrozenDossiers frozen,
-            ItemText itemText,
+            MilestoneItemTexts milestoneItemTexts,
             ActorRegister register,
             OpenItem openItem,
             NotifyDelay delay,
@@ -59,7 +59,7 @@ public class CompileDossier {
         this.initiatives = initiatives;
         this.content = content;
         this.frozen = frozen;
-        this.itemText = itemText;
+        this.milestoneItemTexts = milestoneItemTexts;
         this.register = register;
         this.openItem = openItem;
         this.delay = delay;
@@ -83,7 +83,7 @@ public class CompileDossier {
      * @param approved the matter whose approval remains valid until the new decision
      */
     @Transactional(propagation = Propagation.MANDATORY)
-    public UUID again(Reopening reopening, UUID approved) {
+    public UUID resubmit(Reopening reopening, UUID approved) {
         Initiative initiative = initiatives.change(reopening.initiative(), it -> {
             it.reopen(reopening.phase());
             return it;
@@ -98,9 +98,9 @@ public class CompileDossier {
         ObjectNode compiled = content.of(initiative, phase, round);
         String canonical = CanonicalJson.of(compiled);
         String sha256 = Sha256.hex(canonical);
-        String text = itemText.of(compiled);
+        String text = milestoneItemTexts.of(compiled);
         if (reopening != null) {
-            text = itemText.reopened(reopening) + "\n" + text;
+            text = milestoneItemTexts.reopened(reopening) + "\n" + text;
         }
         UUID item = openItem.execute(question(initiative, phase, round, sha256, text, supersedes));
         delay.submitted(id, phase);
@@ -129,9 +129,9 @@ public class CompileDossier {
                 phase,
                 null,
                 round,
-                itemText.title(initiative, phase),
+                milestoneItemTexts.title(initiative, phase),
                 text,
-                List.of(new ItemDocument(itemText.paper(phase, round), href, sha256)),
+                List.of(new ItemDocument(milestoneItemTexts.documentName(phase, round), href, sha256)),
                 firms(initiative.id()),
                 initiative.directing(),
                 supersedes);

@@ -59,7 +59,7 @@ public class ReopenMilestone {
     public void on(ConditionLapsed event) {
         UUID initiative = event.initiative();
         Phase phase = event.phase();
-        if (event.kind() == ItemKind.MILESTONE && initiative != null && phase != null && stands(initiative, phase)) {
+        if (event.kind() == ItemKind.MILESTONE && initiative != null && phase != null && canReopen(initiative, phase)) {
             reopenings.add(
                     new Reopening(event.condition(), initiative, phase, event.text(), event.due(), null),
                     clock.instant());
@@ -72,7 +72,7 @@ public class ReopenMilestone {
         }
     }
 
-    private boolean stands(UUID id, Phase phase) {
+    private boolean canReopen(UUID id, Phase phase) {
         var initiative = initiatives.get(id);
         return initiative.status() != InitiativeStatus.CLOSED
                 && initiative.milestone(phase).status().approved();
@@ -80,8 +80,8 @@ public class ReopenMilestone {
 
     /** Resubmits the milestone and returns the id of the new matter. */
     @Transactional(propagation = Propagation.MANDATORY)
-    public UUID ask(UUID condition) {
-        UUID item = compileDossier.again(
+    public UUID resubmit(UUID condition) {
+        UUID item = compileDossier.resubmit(
                 reopenings.get(condition), conditions.ofTask(condition).item());
         reopenings.asked(condition, item);
         return item;

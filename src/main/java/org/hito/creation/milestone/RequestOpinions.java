@@ -36,7 +36,7 @@ public class RequestOpinions {
     private final Initiatives initiatives;
     private final Dossiers dossiers;
     private final FrozenDossiers frozen;
-    private final ItemText itemText;
+    private final MilestoneItemTexts milestoneItemTexts;
     private final Bodies bodies;
     private final AskAdvisers askAdvisers;
     private final WorkingDays days;
@@ -48,7 +48,7 @@ public class RequestOpinions {
             Initiatives initiatives,
             Dossiers dossiers,
             FrozenDossiers frozen,
-            ItemText itemText,
+            MilestoneItemTexts milestoneItemTexts,
             Bodies bodies,
             AskAdvisers askAdvisers,
             WorkingDays days,
@@ -58,7 +58,7 @@ public class RequestOpinions {
         this.initiatives = initiatives;
         this.dossiers = dossiers;
         this.frozen = frozen;
-        this.itemText = itemText;
+        this.milestoneItemTexts = milestoneItemTexts;
         this.bodies = bodies;
         this.askAdvisers = askAdvisers;
         this.days = days;
@@ -83,7 +83,7 @@ public class RequestOpinions {
                 null,
                 text("creation.advice.title", initiative.name()),
                 plan(id, phase),
-                papers(id, phase),
+                documents(id, phase),
                 days.endOfWorkingDay(open, clock.instant())));
     }
 
@@ -115,7 +115,7 @@ public class RequestOpinions {
     }
 
     /** The submitted dossiers of earlier phases, which advisers may read. */
-    private List<ItemDocument> papers(UUID initiative, Phase phase) {
+    private List<ItemDocument> documents(UUID initiative, Phase phase) {
         List<FrozenDossier> all = frozen.of(initiative);
         return Arrays.stream(Phase.values())
                 .filter(it -> it.compareTo(phase) < 0)
@@ -125,7 +125,7 @@ public class RequestOpinions {
                         .orElse(null))
                 .filter(Objects::nonNull)
                 .map(it -> new ItemDocument(
-                        itemText.paper(it.phase(), it.round()),
+                        milestoneItemTexts.documentName(it.phase(), it.round()),
                         "/initiatives/%s/dossier?phase=%s&round=%d".formatted(initiative, it.phase(), it.round()),
                         it.sha256()))
                 .toList();

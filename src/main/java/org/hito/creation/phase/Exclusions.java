@@ -24,7 +24,7 @@ public class Exclusions {
     public static final String TYPE = "initiative";
 
     private final WithdrawInitiative withdrawal;
-    private final LifecycleTurn turn;
+    private final LifecycleTransition turn;
     private final Initiatives initiatives;
     private final ObjectProvider<InitiativeDependents> dependents;
     private final Annulments annulments;
@@ -32,7 +32,7 @@ public class Exclusions {
 
     Exclusions(
             WithdrawInitiative withdrawal,
-            LifecycleTurn turn,
+            LifecycleTransition turn,
             Initiatives initiatives,
             ObjectProvider<InitiativeDependents> dependents,
             Annulments annulments,

@@ -27,13 +27,13 @@ import org.hito.platform.Permission;
         notice = "creation.held")
 public class HoldInitiative implements InputCommand<Initiative, ReasonAndDateRequest, None> {
 
-    private final LifecycleTurn turn;
+    private final LifecycleTransition turn;
     private final Holds holds;
     private final AuditLog auditLog;
     private final Clock clock;
     private final InitiativeAccess access;
 
-    HoldInitiative(LifecycleTurn turn, Holds holds, AuditLog auditLog, Clock clock, InitiativeAccess access) {
+    HoldInitiative(LifecycleTransition turn, Holds holds, AuditLog auditLog, Clock clock, InitiativeAccess access) {
         this.turn = turn;
         this.holds = holds;
         this.auditLog = auditLog;

@@ -34,7 +34,7 @@ public class PlannedDates {
     }
 
     /** Moves a phase's tasks and reminder to its new date. */
-    void follow(UUID initiative, Phase phase, LocalDate planned) {
+    void reschedule(UUID initiative, Phase phase, LocalDate planned) {
         Instant due = calendar.endOf(planned);
         tasks.due(PhaseModels.process(phase), initiative.toString(), due);
         processes.moveTimer(PhaseModels.process(phase), initiative.toString(), REMINDER, due);

@@ -23,7 +23,7 @@ public class Registrations implements GivenAnswers {
      * @param corrections how many versions came before
      * @param correctedBy who wrote this version, or null for the first
      */
-    public record Kept(
+    public record StoredRegistration(
             String deployment,
             int formVersion,
             ObjectNode data,
@@ -39,16 +39,16 @@ public class Registrations implements GivenAnswers {
         this.json = json;
     }
 
-    public void keep(UUID initiative, DeployedForm form, ObjectNode data) {
+    public void save(UUID initiative, DeployedForm form, ObjectNode data) {
         jdbc.sql("INSERT INTO creation_registration (initiative, deployment, form_version, data) VALUES (?, ?, ?, ?)")
                 .params(initiative, form.deployment(), form.version(), data.toString())
                 .update();
     }
 
-    public Optional<Kept> of(UUID initiative) {
+    public Optional<StoredRegistration> of(UUID initiative) {
         return jdbc.sql("SELECT * FROM creation_registration WHERE initiative = ?")
                 .param(initiative)
-                .query((row, n) -> new Kept(
+                .query((row, n) -> new StoredRegistration(
                         row.getString("deployment"),
                         row.getInt("form_version"),
                         (ObjectNode) json.readTree(row.getString("data")),
@@ -60,7 +60,7 @@ public class Registrations implements GivenAnswers {
 
     @Override
     public Optional<ObjectNode> given(UUID initiative, String form) {
-        return form.equals(FORM) ? of(initiative).map(Kept::data) : Optional.empty();
+        return form.equals(FORM) ? of(initiative).map(StoredRegistration::data) : Optional.empty();
     }
 
     /** Replaces the answers; the previous ones are in the audit log. */

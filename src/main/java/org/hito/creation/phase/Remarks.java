@@ -26,7 +26,7 @@ public class Remarks {
         this.jdbc = jdbc;
     }
 
-    public void keep(UUID initiative, Phase phase, int round, List<Numbered> remarks) {
+    public void save(UUID initiative, Phase phase, int round, List<Numbered> remarks) {
         for (Numbered remark : remarks) {
             jdbc.sql(
                             """

@@ -43,7 +43,7 @@ import org.springframework.transaction.annotation.Transactional;
         page = "/initiatives/{id}/plan",
         operation = "initiative_plan",
         customPage = true)
-public class ReplanMilestone implements InputCommand<Initiative, SentPlan, None>, InlineEdit<Initiative> {
+public class ReplanMilestone implements InputCommand<Initiative, ReplanMilestoneRequest, None>, InlineEdit<Initiative> {
 
     static final String NAME = "plan";
 
@@ -53,7 +53,7 @@ public class ReplanMilestone implements InputCommand<Initiative, SentPlan, None>
     private final InitiativeAccess access;
     private final Initiatives initiatives;
     private final PlannedDates plannedDates;
-    private final DatesOfMilestones dates;
+    private final MilestoneDateValidator dates;
     private final PlanChanges changes;
     private final Notices notices;
     private final WorkingDays calendar;
@@ -66,7 +66,7 @@ public class ReplanMilestone implements InputCommand<Initiative, SentPlan, None>
             InitiativeAccess access,
             Initiatives initiatives,
             PlannedDates plannedDates,
-            DatesOfMilestones dates,
+            MilestoneDateValidator dates,
             PlanChanges changes,
             Notices notices,
             WorkingDays calendar,
@@ -94,7 +94,7 @@ public class ReplanMilestone implements InputCommand<Initiative, SentPlan, None>
 
     /** What the same input would move. It is validated like the change itself, but needs no reasons. */
     @Transactional(readOnly = true)
-    public List<Move> preview(UUID id, SentPlan input) {
+    public List<Move> preview(UUID id, ReplanMilestoneRequest input) {
         Initiative initiative = access.visible(id);
         permission(initiative).require();
         InputCheck check = checks.start(NAME, input);
@@ -122,13 +122,13 @@ public class ReplanMilestone implements InputCommand<Initiative, SentPlan, None>
     }
 
     @Override
-    public None execute(Initiative initiative, SentPlan input, InputCheck check) {
+    public None execute(Initiative initiative, ReplanMilestoneRequest input, InputCheck check) {
         NewDate wanted = newDate(initiative, input, check);
         String grounds = check.grounds(input.grounds());
         check.validate();
         UUID id = initiative.id();
         for (Move move : initiatives.change(id, it -> move(it, wanted))) {
-            follow(id, move);
+            applyMove(id, move);
             auditLog.record(AuditEntry.of(AuditStream.initiative(id), "initiative.replanned")
                     .with("milestone", move.phase().milestone())
                     .changed("planned", move.from().toString(), move.to().toString())
@@ -138,7 +138,7 @@ public class ReplanMilestone implements InputCommand<Initiative, SentPlan, None>
         return None.NONE;
     }
 
-    private NewDate newDate(Initiative initiative, SentPlan input, InputCheck check) {
+    private NewDate newDate(Initiative initiative, ReplanMilestoneRequest input, InputCheck check) {
         Phase phase = check.choice("phase", input.phase(), Phase.values());
         LocalDate planned = check.anyDay("planned", input.planned());
         NewDate wanted = new NewDate(phase, planned, Boolean.TRUE.equals(input.following()));
@@ -156,7 +156,7 @@ public class ReplanMilestone implements InputCommand<Initiative, SentPlan, None>
             return open;
         });
         for (Move move : moves) {
-            follow(id, move);
+            applyMove(id, move);
             auditLog.record(AuditEntry.of(AuditStream.initiative(id), "initiative.given-time-back")
                     .with("milestone", move.phase().milestone())
                     .changed("planned", move.from().toString(), move.to().toString())
@@ -165,9 +165,9 @@ public class ReplanMilestone implements InputCommand<Initiative, SentPlan, None>
     }
 
     /** Records the change, and moves tasks, reminder and notifications to the new date. */
-    private void follow(UUID id, Move move) {
+    private void applyMove(UUID id, Move move) {
         changes.keep(id, move, currentActor.get().person(), clock.instant());
-        plannedDates.follow(id, move.phase(), move.to());
+        plannedDates.reschedule(id, move.phase(), move.to());
         notices.withdraw(NotifyDelay.EVENT, id, Map.of("milestone", move.phase().milestone()));
     }
 
@@ -191,6 +191,6 @@ public class ReplanMilestone implements InputCommand<Initiative, SentPlan, None>
             return List.of();
         }
         MilestonePlan plan = MilestonePlan.of(initiative.milestones());
-        return dates.refusals("planned", plan, wanted.phase(), wanted.planned(), wanted.following());
+        return dates.errors("planned", plan, wanted.phase(), wanted.planned(), wanted.following());
     }
 }

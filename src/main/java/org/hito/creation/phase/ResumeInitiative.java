@@ -35,7 +35,7 @@ import org.springframework.transaction.annotation.Transactional;
         notice = "creation.resumed")
 public class ResumeInitiative implements InputCommand<Initiative, ReasonAndDateRequest, None> {
 
-    private final LifecycleTurn turn;
+    private final LifecycleTransition turn;
     private final Initiatives initiatives;
     private final Holds holds;
     private final ReplanMilestone replan;
@@ -45,7 +45,7 @@ public class ResumeInitiative implements InputCommand<Initiative, ReasonAndDateR
     private final InitiativeAccess access;
 
     ResumeInitiative(
-            LifecycleTurn turn,
+            LifecycleTransition turn,
             Initiatives initiatives,
             Holds holds,
             ReplanMilestone replan,
@@ -88,7 +88,7 @@ public class ResumeInitiative implements InputCommand<Initiative, ReasonAndDateR
     @Transactional(propagation = Propagation.MANDATORY)
     public void resumeWork(UUID initiative) {
         endHold(initiative);
-        work.lift(initiative);
+        work.resume(initiative);
     }
 
     @EventListener

@@ -32,7 +32,7 @@ public class SuspendWork {
     }
 
     @Transactional(propagation = Propagation.MANDATORY)
-    public void lift(UUID initiative) {
+    public void resume(UUID initiative) {
         processes.activateBelow(PhaseModels.LIFECYCLE, initiative.toString());
         reopenings
                 .open(initiative)

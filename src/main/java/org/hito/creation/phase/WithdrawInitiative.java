@@ -30,15 +30,15 @@ import org.hito.platform.StateMoved;
 @Irreversible("confirm.withdraw-initiative")
 public class WithdrawInitiative implements InputCommand<Initiative, ReasonAndDateRequest, None> {
 
-    private final LifecycleTurn turn;
+    private final LifecycleTransition turn;
     private final Holds holds;
-    private final PhaseEnds ends;
+    private final PhaseEndRecorder ends;
     private final AuditLog auditLog;
     private final Clock clock;
     private final InitiativeAccess access;
 
     WithdrawInitiative(
-            LifecycleTurn turn, Holds holds, PhaseEnds ends, AuditLog auditLog, Clock clock, InitiativeAccess access) {
+            LifecycleTransition turn, Holds holds, PhaseEndRecorder ends, AuditLog auditLog, Clock clock, InitiativeAccess access) {
         this.turn = turn;
         this.holds = holds;
         this.ends = ends;

@@ -40,7 +40,7 @@ public class RegisterInitiative {
     @Transactional(propagation = Propagation.MANDATORY)
     public Initiative execute(Registration registration, UUID director, DeployedForm form, ObjectNode data) {
         Initiative initiative = initiatives.register(registration, director);
-        registrations.keep(initiative.id(), form, data);
+        registrations.save(initiative.id(), form, data);
         auditLog.record(AuditEntry.of(AuditStream.initiative(initiative.id()), "initiative.described")
                 .with("data", data)
                 .reference(form.reference()));

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.creation.dossier.NamedOrganisations;
-import org.hito.creation.dossier.ToldBeforehand;
+import org.hito.creation.dossier.CorrectionWarnings;
 import org.hito.organisation.merge.NamedWrongly;
 import org.hito.platform.PlainName;
 import org.hito.workflow.correction.AnswersCorrected;
@@ -25,7 +25,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Renames or removes organisations in the register when a corrected step names them differently. */
 @Component
-class CorrectedNames implements ToldBeforehand {
+class CorrectedNames implements CorrectionWarnings {
 
     private final FormEntries entries;
     private final NamedWrongly wrong;

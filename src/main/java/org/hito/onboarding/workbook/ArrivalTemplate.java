@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
-import org.hito.creation.importing.BringInInitiativeStart;
+import org.hito.creation.importing.ImportInitiativeCommand;
 import org.hito.finance.accounting.AccountingField;
 import org.hito.form.FieldType;
 import org.hito.form.FormField;
@@ -55,7 +55,7 @@ public class ArrivalTemplate {
         ObjectNode example = this.example.today();
         try (Workbook workbook = new Workbook(to, "Hito", "1.0")) {
             List<SheetPart> parts = SheetPart.of(
-                    forms.form(BringInInitiativeStart.class, null).schema(), text("creation.arrival.sheet"));
+                    forms.form(ImportInitiativeCommand.class, null).schema(), text("creation.arrival.sheet"));
             for (SheetPart part : parts) {
                 Worksheet sheet = workbook.newWorksheet(part.name());
                 headings(sheet, part.fields().stream().map(FormField::label).toList());

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.creation.importing.BringInInitiativeStart;
-import org.hito.creation.importing.KnownNames;
+import org.hito.creation.importing.ImportInitiativeCommand;
+import org.hito.creation.importing.ImportNameWarnings;
 import org.hito.form.FormDocuments;
 import org.hito.form.FormSchema;
 import org.hito.form.FormValue;
@@ -40,8 +40,8 @@ import tools.jackson.databind.node.ObjectNode;
 @Component
 public class InitiativeImporter implements Importer {
 
-    private final BringInInitiativeStart start;
-    private final KnownNames known;
+    private final ImportInitiativeCommand start;
+    private final ImportNameWarnings known;
     private final ArrivalExample example;
     private final FormCommands forms;
     private final FormTextSource formTexts;
@@ -52,8 +52,8 @@ public class InitiativeImporter implements Importer {
     private final PastAccess access;
 
     InitiativeImporter(
-            BringInInitiativeStart start,
-            KnownNames known,
+            ImportInitiativeCommand start,
+            ImportNameWarnings known,
             ArrivalExample example,
             FormCommands forms,
             FormTextSource formTexts,
@@ -93,7 +93,7 @@ public class InitiativeImporter implements Importer {
     }
 
     private WorkbookSchema schema(WorkbookSchema.Scope scope) {
-        TaskForms.Handed form = forms.form(BringInInitiativeStart.class, null);
+        TaskForms.Handed form = forms.form(ImportInitiativeCommand.class, null);
         FormSchema spanish = form.form().schema();
         FormSchema english = spanish.localised(formTexts.of(form.form(), Locale.ENGLISH));
         return new WorkbookSchema(

@@ -2,10 +2,10 @@ package org.hito.onboarding.workbook;
 
 import java.util.UUID;
 import org.hito.annulment.batch.ImportKind;
-import org.hito.creation.importing.ArrivalRegister;
-import org.hito.creation.importing.NotBroughtIn;
-import org.hito.creation.importing.PastImport;
-import org.hito.creation.importing.PastImports;
+import org.hito.creation.importing.InitiativeImportTable;
+import org.hito.creation.importing.InitiativeNotImported;
+import org.hito.creation.importing.ImportedWorkbook;
+import org.hito.creation.importing.ImportedWorkbooks;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.TeamAccess;
@@ -23,10 +23,10 @@ public class PastAccess implements ReleaseCondition {
     static final String KIND = "workbook";
 
     private final InitiativeAccess access;
-    private final ArrivalRegister arrivals;
-    private final PastImports imports;
+    private final InitiativeImportTable arrivals;
+    private final ImportedWorkbooks imports;
 
-    PastAccess(InitiativeAccess access, ArrivalRegister arrivals, PastImports imports) {
+    PastAccess(InitiativeAccess access, InitiativeImportTable arrivals, ImportedWorkbooks imports) {
         this.access = access;
         this.arrivals = arrivals;
         this.imports = imports;
@@ -49,7 +49,7 @@ public class PastAccess implements ReleaseCondition {
     public Initiative importable(UUID id) {
         Initiative initiative = access.visible(id);
         permission(initiative)
-                .unless(arrivals.of(id).isEmpty(), NotBroughtIn::new)
+                .unless(arrivals.of(id).isEmpty(), InitiativeNotImported::new)
                 .require();
         return initiative;
     }
@@ -63,7 +63,7 @@ public class PastAccess implements ReleaseCondition {
     public Permission toRelease(UUID initiative) {
         return Permission.granted()
                 .unless(
-                        imports.of(initiative).stream().anyMatch(PastImport::isPending),
+                        imports.of(initiative).stream().anyMatch(ImportedWorkbook::isPending),
                         () -> new StateMoved("problem.past-not-confirmed"));
     }
 }

@@ -8,8 +8,8 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.annulment.batch.ImportBatches;
 import org.hito.annulment.batch.ImportItem;
-import org.hito.creation.importing.ArrivalRegister;
-import org.hito.creation.importing.AskToConfirm;
+import org.hito.creation.importing.InitiativeImportTable;
+import org.hito.creation.importing.RequestImportConfirmation;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
 import org.hito.onboarding.past.PastRecorder;
@@ -42,8 +42,8 @@ public class WorkbookImports {
     private final PastRecorder past;
     private final NewRecords newRecords;
     private final TotalsReader totals;
-    private final ArrivalRegister arrivals;
-    private final AskToConfirm council;
+    private final InitiativeImportTable arrivals;
+    private final RequestImportConfirmation council;
     private final Initiatives initiatives;
     private final ImportBatches batches;
     private final CommunityCalendar calendar;
@@ -55,8 +55,8 @@ public class WorkbookImports {
             PastRecorder past,
             NewRecords newRecords,
             TotalsReader totals,
-            ArrivalRegister arrivals,
-            AskToConfirm council,
+            InitiativeImportTable arrivals,
+            RequestImportConfirmation council,
             Initiatives initiatives,
             ImportBatches batches,
             CommunityCalendar calendar,

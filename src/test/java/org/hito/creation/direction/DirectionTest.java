@@ -65,7 +65,7 @@ class DirectionTest {
     Bodies bodies;
 
     @Autowired
-    EndStandIn endStandIn;
+    EndActingDirector endActingDirector;
 
     @Autowired
     CommunityCalendar calendar;
@@ -123,10 +123,10 @@ class DirectionTest {
         List<String> left = waiting(other);
 
         clock.advance(Duration.ofDays(7));
-        endStandIn.over();
+        endActingDirector.endExpired();
         assertThat(waiting(other)).isEqualTo(left);
         clock.advance(Duration.ofDays(1));
-        endStandIn.over();
+        endActingDirector.endExpired();
 
         assertThat(waiting(other)).isEmpty();
         assertThat(waiting(stage.director())).isEqualTo(left);

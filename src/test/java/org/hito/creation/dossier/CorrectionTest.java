@@ -47,7 +47,7 @@ class CorrectionTest {
     JsonMapper json;
 
     @Autowired
-    Corrections corrections;
+    DossierCorrections dossierCorrections;
 
     @Autowired
     RecordCheck records;
@@ -219,7 +219,7 @@ class CorrectionTest {
         ObjectNode data = standing("identify-actors");
         row(data, was).put("name", now);
         return scene.as(
-                stage.director(), () -> corrections.toldBeforehand(stage.initiative(), "identify-actors", data));
+                stage.director(), () -> dossierCorrections.warnings(stage.initiative(), "identify-actors", data));
     }
 
     @Test

@@ -19,7 +19,7 @@ import org.hito.council.round.RoundList;
 import org.hito.council.round.RoundStatus;
 import org.hito.council.rule.CouncilRule;
 import org.hito.council.rule.Vote;
-import org.hito.creation.registration.RegisterInitiativeStart;
+import org.hito.creation.registration.RegisterInitiativeCommand;
 import org.hito.form.SchemaClient;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeBodies;
@@ -94,10 +94,10 @@ public class CreationScene {
         person("professional", "PROFESSIONAL");
         person("secretary", "SECRETARY");
         UUID initiative = as(director, () -> {
-            TaskForms.Handed handed = inTransaction(() -> commands.form(RegisterInitiativeStart.class, null));
+            TaskForms.Handed handed = inTransaction(() -> commands.form(RegisterInitiativeCommand.class, null));
             ObjectNode data = new SchemaClient("").answer(handed.schema(), handed.initial());
             data.put("name", "Iniciativa " + UUID.randomUUID());
-            return commands.submit(RegisterInitiativeStart.class, (UUID) null, data)
+            return commands.submit(RegisterInitiativeCommand.class, (UUID) null, data)
                     .id();
         });
         as(director, () -> inTransaction(() -> decidedBy(council, initiative)));

@@ -21,7 +21,7 @@ import org.hito.council.round.Round;
 import org.hito.council.round.RoundStatus;
 import org.hito.council.rule.Outcome;
 import org.hito.council.rule.Vote;
-import org.hito.creation.dossier.DossierSeal;
+import org.hito.creation.dossier.DossierVerifier;
 import org.hito.creation.dossier.Dossiers;
 import org.hito.creation.dossier.FrozenDossier;
 import org.hito.creation.dossier.FrozenDossiers;
@@ -52,7 +52,7 @@ class InitiativeLifeTest {
     RecordCheck records;
 
     @Autowired
-    DossierSeal seal;
+    DossierVerifier seal;
 
     @Autowired
     CreationScene scene;
@@ -366,7 +366,7 @@ class InitiativeLifeTest {
                 () -> commands.run(
                         ReplanMilestone.class,
                         Target.of(stage.initiative()),
-                        new SentPlan(Phase.MOBILISATION.name(), later.toString(), "Faltan reuniones", true, null)));
+                        new ReplanMilestoneRequest(Phase.MOBILISATION.name(), later.toString(), "Faltan reuniones", true, null)));
         assertThat(scene.initiative(stage).milestone(Phase.MOBILISATION).planned())
                 .isEqualTo(later);
         assertThat(reminder(stage).getDuedate().toInstant())

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.Supplier;
 import org.hito.annulment.RecordSample;
-import org.hito.creation.registration.RegisterInitiativeStart;
+import org.hito.creation.registration.RegisterInitiativeCommand;
 import org.hito.finance.MoneyScene;
 import org.hito.form.SchemaClient;
 import org.hito.workflow.task.FormCommands;
@@ -25,10 +25,10 @@ class InitiativeSample implements RecordSample {
         FormCommands commands = scene.bean(FormCommands.class);
         CreationScene creation = scene.bean(CreationScene.class);
         Supplier<String> enter = () -> creation.as(scene.stage.director(), () -> {
-            TaskForms.Handed form = creation.inTransaction(() -> commands.form(RegisterInitiativeStart.class, null));
+            TaskForms.Handed form = creation.inTransaction(() -> commands.form(RegisterInitiativeCommand.class, null));
             ObjectNode data =
                     new SchemaClient("").answer(form.schema(), form.initial()).put("name", "Cacao de ensayo");
-            return commands.submit(RegisterInitiativeStart.class, (UUID) null, data)
+            return commands.submit(RegisterInitiativeCommand.class, (UUID) null, data)
                     .id()
                     .toString();
         });

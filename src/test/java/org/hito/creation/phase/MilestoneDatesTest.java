@@ -243,7 +243,7 @@ class MilestoneDatesTest {
             commands.run(
                     ReplanMilestone.class,
                     Target.of(stage.initiative()),
-                    new SentPlan(phase.name(), day.toString(), "Otro plan", false, null));
+                    new ReplanMilestoneRequest(phase.name(), day.toString(), "Otro plan", false, null));
             return stage;
         });
     }

@@ -320,7 +320,7 @@ class CreationWebTest {
         return scene.as(
                 director,
                 () -> scene.inTransaction(() -> {
-                    var handed = commands.form(RegisterInitiativeStart.class, null);
+                    var handed = commands.form(RegisterInitiativeCommand.class, null);
                     return new SchemaClient("")
                             .answer(handed.schema(), handed.initial())
                             .put("name", name);

@@ -9,7 +9,7 @@ import org.hito.council.body.Body;
 import org.hito.council.body.MoveInitiative;
 import org.hito.creation.direction.AddTeamMember;
 import org.hito.creation.direction.DirectedInitiative;
-import org.hito.creation.direction.Naming;
+import org.hito.creation.direction.DirectorChangeAccess;
 import org.hito.creation.direction.RemoveTeamMember;
 import org.hito.creation.direction.TeamRoster;
 import org.hito.initiative.Initiative;
@@ -28,7 +28,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 @RequestMapping("/initiatives/{id}/direction")
 class DirectionPages {
 
-    private final Naming naming;
+    private final DirectorChangeAccess directorChangeAccess;
     private final DirectionViews views;
     private final InitiativeAccess access;
     private final InitiativeFrames frames;
@@ -39,7 +39,7 @@ class DirectionPages {
     private final TeamGaps gaps;
 
     DirectionPages(
-            Naming naming,
+            DirectorChangeAccess directorChangeAccess,
             DirectionViews views,
             InitiativeAccess access,
             InitiativeFrames frames,
@@ -48,7 +48,7 @@ class DirectionPages {
             MoveInitiative move,
             Commands commands,
             TeamGaps gaps) {
-        this.naming = naming;
+        this.directorChangeAccess = directorChangeAccess;
         this.views = views;
         this.access = access;
         this.frames = frames;

@@ -5,7 +5,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.UUID;
 import org.hito.command.NotACommand;
 import org.hito.command.FormDataRequest;
-import org.hito.creation.dossier.Corrections;
+import org.hito.creation.dossier.DossierCorrections;
 import org.hito.form.FormDefinition;
 import org.hito.platform.Ids;
 import org.hito.platform.WithoutWarnings;
@@ -30,18 +30,18 @@ class CorrectionApi {
     @WithoutWarnings
     record CorrectionResult(boolean corrected) {}
 
-    private final Corrections corrections;
+    private final DossierCorrections dossierCorrections;
     private final FormSubmission submission;
 
-    CorrectionApi(Corrections corrections, FormSubmission submission) {
-        this.corrections = corrections;
+    CorrectionApi(DossierCorrections dossierCorrections, FormSubmission submission) {
+        this.dossierCorrections = dossierCorrections;
         this.submission = submission;
     }
 
     @GetMapping
     @Operation(summary = "Get the form for correcting a section of a dossier")
     CorrectionForm form(@PathVariable String id, @PathVariable String form) {
-        TaskForms.Handed handed = corrections.handed(Ids.ofInitiative(id), form);
+        TaskForms.Handed handed = dossierCorrections.form(Ids.ofInitiative(id), form);
         return new CorrectionForm(handed.schema().json(), handed.readable());
     }
 
@@ -53,8 +53,8 @@ class CorrectionApi {
     CorrectionResult correct(@PathVariable String id, @PathVariable String form, @RequestBody FormDataRequest sent) {
         UUID initiative = Ids.ofInitiative(id);
         // The permission is checked first, so that an unauthorised user learns nothing about other errors.
-        corrections.handed(initiative, form);
-        corrections.execute(initiative, form, submission.data(sent, form));
+        dossierCorrections.form(initiative, form);
+        dossierCorrections.execute(initiative, form, submission.data(sent, form));
         return new CorrectionResult(true);
     }
 }

@@ -2,7 +2,7 @@ package org.hito.creation.dossier.web;
 
 import java.util.UUID;
 import org.hito.command.NotACommand;
-import org.hito.creation.dossier.Corrections;
+import org.hito.creation.dossier.DossierCorrections;
 import org.hito.platform.Ids;
 import org.hito.platform.past.TodayOnly;
 import org.hito.workflow.task.StartFormPage;
@@ -27,12 +27,12 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 @RequestMapping("/initiatives/{id}/dossier/{form}/correction")
 class CorrectionPages {
 
-    private final Corrections corrections;
+    private final DossierCorrections dossierCorrections;
     private final StartFormPage page;
     private final MessageSource messages;
 
-    CorrectionPages(Corrections corrections, StartFormPage page, MessageSource messages) {
-        this.corrections = corrections;
+    CorrectionPages(DossierCorrections dossierCorrections, StartFormPage page, MessageSource messages) {
+        this.dossierCorrections = dossierCorrections;
         this.page = page;
         this.messages = messages;
     }
@@ -41,7 +41,7 @@ class CorrectionPages {
     @TodayOnly
     String form(@PathVariable String id, @PathVariable String form, Model model) {
         UUID initiative = Ids.ofInitiative(id);
-        TaskForms.Handed handed = corrections.handed(initiative, form);
+        TaskForms.Handed handed = dossierCorrections.form(initiative, form);
         StartFormPage.editing(handed, model);
         return page.blank(around(initiative, handed), handed, model);
     }
@@ -55,10 +55,10 @@ class CorrectionPages {
             Model model,
             RedirectAttributes flash) {
         UUID initiative = Ids.ofInitiative(id);
-        TaskForms.Handed handed = corrections.handed(initiative, form);
+        TaskForms.Handed handed = dossierCorrections.form(initiative, form);
         StartFormPage.editing(handed, model);
         return page.sent(around(initiative, handed), handed, request, model, data -> {
-            corrections.execute(initiative, form, data);
+            dossierCorrections.execute(initiative, form, data);
             flash.addFlashAttribute("notice", "creation.correction.done");
             flash.addFlashAttribute("noticeTone", "good");
             return "redirect:" + dossier(initiative) + "#" + handed.schema().id();
@@ -74,7 +74,7 @@ class CorrectionPages {
             @RequestParam MultiValueMap<String, String> params,
             Model model) {
         UUID initiative = Ids.ofInitiative(id);
-        TaskForms.Handed handed = corrections.handed(initiative, form);
+        TaskForms.Handed handed = dossierCorrections.form(initiative, form);
         return page.fields(around(initiative, handed), handed, params, model);
     }
 
@@ -83,7 +83,7 @@ class CorrectionPages {
     @NotACommand(NotACommand.Reason.FORM_SUPPORT)
     ResponseEntity<Void> draft(
             @PathVariable String id, @PathVariable String form, @RequestParam MultiValueMap<String, String> params) {
-        page.keep(corrections.handed(Ids.ofInitiative(id), form), params);
+        page.keep(dossierCorrections.form(Ids.ofInitiative(id), form), params);
         return ResponseEntity.noContent().build();
     }
 
@@ -101,7 +101,7 @@ class CorrectionPages {
                                 messages.getMessage("creation.dossier.title", null, LocaleContextHolder.getLocale())),
                         initiative)
                 .warning(data ->
-                        corrections.toldBeforehand(initiative, handed.schema().id(), data))
+                        dossierCorrections.warnings(initiative, handed.schema().id(), data))
                 .keepingDraftsAt(path + "/draft");
     }
 

@@ -4,7 +4,7 @@ import io.swagger.v3.oas.annotations.Operation;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
-import org.hito.creation.dossier.DossierSeal;
+import org.hito.creation.dossier.DossierVerifier;
 import org.hito.creation.dossier.DossierView;
 import org.hito.creation.dossier.VisibleDossiers;
 import org.hito.initiative.Initiative;
@@ -29,10 +29,10 @@ class DossierApi {
     record Submission(Phase phase, int round, Instant at, String item, String sha256, boolean intact) {}
 
     private final VisibleDossiers dossiers;
-    private final DossierSeal seal;
+    private final DossierVerifier seal;
     private final DossierDownload download;
 
-    DossierApi(VisibleDossiers dossiers, DossierSeal seal, DossierDownload download) {
+    DossierApi(VisibleDossiers dossiers, DossierVerifier seal, DossierDownload download) {
         this.dossiers = dossiers;
         this.seal = seal;
         this.download = download;

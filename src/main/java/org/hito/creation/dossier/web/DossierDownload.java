@@ -1,7 +1,7 @@
 package org.hito.creation.dossier.web;
 
 import java.nio.charset.StandardCharsets;
-import org.hito.creation.dossier.DossierPaper;
+import org.hito.creation.dossier.DossierPdf;
 import org.hito.creation.dossier.FrozenDossier;
 import org.hito.creation.dossier.VisibleDossiers;
 import org.hito.initiative.Initiative;
@@ -20,9 +20,9 @@ import org.springframework.stereotype.Component;
 class DossierDownload {
 
     private final VisibleDossiers dossiers;
-    private final DossierPaper paper;
+    private final DossierPdf paper;
 
-    DossierDownload(VisibleDossiers dossiers, DossierPaper paper) {
+    DossierDownload(VisibleDossiers dossiers, DossierPdf paper) {
         this.dossiers = dossiers;
         this.paper = paper;
     }

@@ -3,7 +3,7 @@ package org.hito.creation.dossier.web;
 import java.util.List;
 import java.util.Optional;
 import org.hito.creation.dossier.DossierView;
-import org.hito.creation.dossier.FirmsOutside;
+import org.hito.creation.dossier.NonAdmittedFirmFinder;
 import org.hito.creation.dossier.FrozenDossier;
 import org.hito.creation.dossier.VisibleDossiers;
 import org.hito.creation.phase.VoteWait;
@@ -24,14 +24,14 @@ import org.springframework.web.bind.annotation.RequestParam;
 class DossierPages {
 
     private final VisibleDossiers dossiers;
-    private final FirmsOutside outside;
+    private final NonAdmittedFirmFinder outside;
     private final InitiativeFrames frames;
     private final DossierDownload download;
     private final VoteWait voteWait;
 
     DossierPages(
             VisibleDossiers dossiers,
-            FirmsOutside outside,
+            NonAdmittedFirmFinder outside,
             InitiativeFrames frames,
             DossierDownload download,
             VoteWait voteWait) {

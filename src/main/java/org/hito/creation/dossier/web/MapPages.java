@@ -1,7 +1,7 @@
 package org.hito.creation.dossier.web;
 
 import java.util.List;
-import org.hito.creation.dossier.MapReading;
+import org.hito.creation.dossier.ClusterMapView;
 import org.hito.creation.dossier.VisibleDossiers;
 import org.hito.initiative.ClusterMapLink;
 import org.hito.initiative.Initiative;
@@ -37,9 +37,9 @@ class MapPages {
             Model model) {
         Initiative initiative = dossiers.initiative(Ids.ofInitiative(id));
         model.addAttribute("shown", frames.of(initiative));
-        model.addAttribute("views", MapReading.View.values());
-        MapReading.View wanted = Constants.ifNamed(MapReading.View.values(), view);
-        MapReading.View shown = wanted == null ? MapReading.View.AS_IS : wanted;
+        model.addAttribute("views", ClusterMapView.View.values());
+        ClusterMapView.View wanted = Constants.ifNamed(ClusterMapView.View.values(), view);
+        ClusterMapView.View shown = wanted == null ? ClusterMapView.View.AS_IS : wanted;
         model.addAttribute("view", shown);
         model.addAttribute(
                 "links",

@@ -18,7 +18,7 @@ class ReopenMilestoneDelegate implements JavaDelegate {
 
     @Override
     public void execute(DelegateExecution execution) {
-        UUID item = reopenMilestone.ask(UUID.fromString(execution.getProcessBusinessKey()));
+        UUID item = reopenMilestone.resubmit(UUID.fromString(execution.getProcessBusinessKey()));
         execution.setVariable("itemId", item.toString());
     }
 }

@@ -1,7 +1,7 @@
 package org.hito.creation.milestone.process;
 
 import java.util.Map;
-import org.hito.creation.milestone.FirstSummary;
+import org.hito.creation.milestone.SubmissionSummaryDraft;
 import org.hito.creation.phase.PhaseModels;
 import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.FormPrefill;
@@ -12,9 +12,9 @@ import org.springframework.stereotype.Component;
 @Component
 class SubmitMilestoneHandler implements FormHandler<SubmitMilestoneForm> {
 
-    private final FirstSummary summary;
+    private final SubmissionSummaryDraft summary;
 
-    SubmitMilestoneHandler(FirstSummary summary) {
+    SubmitMilestoneHandler(SubmissionSummaryDraft summary) {
         this.summary = summary;
     }
 

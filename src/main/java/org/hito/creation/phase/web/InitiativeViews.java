@@ -84,10 +84,10 @@ public class InitiativeViews implements ApiView<Initiative, InitiativeJson> {
     }
 
     private InitiativeJson of(Initiative initiative, List<PlanChange> changes) {
-        return access.sight(initiative) == Sight.NAME ? named(initiative) : whole(initiative, changes);
+        return access.sight(initiative) == Sight.NAME ? nameOnlyView(initiative) : fullView(initiative, changes);
     }
 
-    private static InitiativeJson named(Initiative initiative) {
+    private static InitiativeJson nameOnlyView(Initiative initiative) {
         return new InitiativeJson(
                 initiative.id().toString(),
                 initiative.reference(),
@@ -112,7 +112,7 @@ public class InitiativeViews implements ApiView<Initiative, InitiativeJson> {
                 List.of());
     }
 
-    private InitiativeJson whole(Initiative initiative, List<PlanChange> changes) {
+    private InitiativeJson fullView(Initiative initiative, List<PlanChange> changes) {
         List<Team.Member> members = team.of(initiative.id());
         Map<UUID, PersonView> names =
                 people.all(members.stream().map(Team.Member::person).collect(Collectors.toSet()));

@@ -12,7 +12,7 @@ import org.hito.command.Commands;
 import org.hito.command.NotACommand;
 import org.hito.command.Target;
 import org.hito.creation.phase.ReplanMilestone;
-import org.hito.creation.phase.SentPlan;
+import org.hito.creation.phase.ReplanMilestoneRequest;
 import org.hito.form.FormInvalid;
 import org.hito.initiative.DelaySplit;
 import org.hito.initiative.ExpectedDay;
@@ -44,7 +44,7 @@ class PlanPages {
 
     private static final String THREE_WEEKS = "15";
     private static final Pattern DAYS = Pattern.compile("\\+?[0-9]{1,4}");
-    private static final SentPlan NOTHING = new SentPlan(null, null, null, true, null);
+    private static final ReplanMilestoneRequest NOTHING = new ReplanMilestoneRequest(null, null, null, true, null);
 
     private final InitiativeAccess access;
     private final InitiativeFrames frames;
@@ -97,7 +97,7 @@ class PlanPages {
             return show(initiative.id(), NOTHING, model);
         }
         LocalDate later = days.plus(from(initiative, initiative.milestone(phase).planned()), Integer.parseInt(typed));
-        return preview(id, new SentPlan(phase.name(), later.toString(), null, true, null), model);
+        return preview(id, new ReplanMilestoneRequest(phase.name(), later.toString(), null, true, null), model);
     }
 
     /** The running phase, unless its milestone is approved already. */
@@ -128,7 +128,7 @@ class PlanPages {
             HttpServletResponse response,
             Model model,
             RedirectAttributes flash) {
-        SentPlan sent = new SentPlan(phase, planned, grounds, following, null);
+        ReplanMilestoneRequest sent = new ReplanMilestoneRequest(phase, planned, grounds, following, null);
         try {
             commands.run(ReplanMilestone.class, Target.of(Ids.ofInitiative(id)), sent);
         } catch (FormInvalid invalid) {
@@ -150,10 +150,10 @@ class PlanPages {
             @RequestParam(required = false) @Nullable String grounds,
             @RequestParam(defaultValue = "false") boolean following,
             Model model) {
-        return preview(id, new SentPlan(phase, planned, grounds, following, null), model);
+        return preview(id, new ReplanMilestoneRequest(phase, planned, grounds, following, null), model);
     }
 
-    private String preview(String id, SentPlan sent, Model model) {
+    private String preview(String id, ReplanMilestoneRequest sent, Model model) {
         model.addAttribute("previewing", true);
         try {
             Initiative initiative = access.visible(Ids.ofInitiative(id));
@@ -169,12 +169,12 @@ class PlanPages {
         return show(Ids.ofInitiative(id), sent, model);
     }
 
-    private String refused(String id, SentPlan sent, FormInvalid invalid, Model model) {
+    private String refused(String id, ReplanMilestoneRequest sent, FormInvalid invalid, Model model) {
         model.addAttribute("errors", invalid.errors());
         return show(Ids.ofInitiative(id), sent, model);
     }
 
-    private String show(UUID id, SentPlan sent, Model model) {
+    private String show(UUID id, ReplanMilestoneRequest sent, Model model) {
         Initiative initiative = access.visible(id);
         replan.permission(initiative).require();
         model.addAttribute("initiative", frames.of(initiative));

@@ -3,7 +3,7 @@ package org.hito.creation.registration.web;
 import io.swagger.v3.oas.annotations.Operation;
 import org.hito.command.NotACommand;
 import org.hito.creation.phase.ReplanMilestone;
-import org.hito.creation.phase.SentPlan;
+import org.hito.creation.phase.ReplanMilestoneRequest;
 import org.hito.creation.phase.web.InitiativeJson;
 import org.hito.creation.phase.web.InitiativeViews;
 import org.hito.creation.phase.web.PlanPreview;
@@ -69,7 +69,7 @@ class InitiativeApi {
     @PostMapping("/{id}/plan/preview")
     @NotACommand(NotACommand.Reason.READ_ONLY)
     @Operation(summary = "Preview a change to the planned date of a milestone")
-    PlanPreview preview(@PathVariable String id, @RequestBody SentPlan sent) {
+    PlanPreview preview(@PathVariable String id, @RequestBody ReplanMilestoneRequest sent) {
         return PlanPreview.of(replan.preview(Ids.ofInitiative(id), sent));
     }
 }

@@ -3,7 +3,7 @@ package org.hito.creation.step.process;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.hito.creation.step.MoneyStands;
+import org.hito.creation.step.ReceivedMoneyRule;
 import org.hito.finance.contribution.PhaseResources;
 import org.hito.organisation.register.Commitment;
 import org.hito.organisation.register.CommitmentKind;
@@ -20,10 +20,10 @@ import org.springframework.stereotype.Component;
 class RecordCommitmentsHandler implements FormHandler<RecordCommitmentsForm> {
 
     private final PhaseResources resources;
-    private final MoneyStands money;
+    private final ReceivedMoneyRule money;
     private final NeedsOfForms needs;
 
-    RecordCommitmentsHandler(PhaseResources resources, MoneyStands money, NeedsOfForms needs) {
+    RecordCommitmentsHandler(PhaseResources resources, ReceivedMoneyRule money, NeedsOfForms needs) {
         this.resources = resources;
         this.money = money;
         this.needs = needs;
@@ -39,10 +39,10 @@ class RecordCommitmentsHandler implements FormHandler<RecordCommitmentsForm> {
         return money.permission(task.initiativeId(), formId(), promised(before), promised(after));
     }
 
-    private static List<MoneyStands.Promised> promised(RecordCommitmentsForm form) {
-        return told(form).stream()
+    private static List<ReceivedMoneyRule.Promised> promised(RecordCommitmentsForm form) {
+        return commitments(form).stream()
                 .filter(it -> it.kind() == CommitmentKind.MONEY && it.amount() != null)
-                .map(it -> new MoneyStands.Promised(
+                .map(it -> new ReceivedMoneyRule.Promised(
                         it.actor(),
                         it.description(),
                         Objects.requireNonNullElse(it.currency(), "COP"),
@@ -52,12 +52,12 @@ class RecordCommitmentsHandler implements FormHandler<RecordCommitmentsForm> {
 
     @Override
     public Map<String, Object> submitted(TaskFacts task, RecordCommitmentsForm form) {
-        resources.committed(task.initiativeId(), told(form));
+        resources.committed(task.initiativeId(), commitments(form));
         needs.of(task.initiativeId(), form);
         return Map.of();
     }
 
-    private static List<Commitment> told(RecordCommitmentsForm form) {
+    private static List<Commitment> commitments(RecordCommitmentsForm form) {
         return form.commitments().stream()
                 .map(row -> new Commitment(
                         row.actor(),

@@ -3,7 +3,7 @@ package org.hito.creation.step.process;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.hito.creation.step.MoneyStands;
+import org.hito.creation.step.ReceivedMoneyRule;
 import org.hito.finance.contribution.PhaseResources;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.FormHandler;
@@ -16,9 +16,9 @@ import org.springframework.stereotype.Component;
 class SecureResourcesHandler implements FormHandler<SecureResourcesForm> {
 
     private final PhaseResources resources;
-    private final MoneyStands money;
+    private final ReceivedMoneyRule money;
 
-    SecureResourcesHandler(PhaseResources resources, MoneyStands money) {
+    SecureResourcesHandler(PhaseResources resources, ReceivedMoneyRule money) {
         this.resources = resources;
         this.money = money;
     }
@@ -36,19 +36,19 @@ class SecureResourcesHandler implements FormHandler<SecureResourcesForm> {
         return money.permission(task.initiativeId(), formId(), promised(before), promised(after));
     }
 
-    private static List<MoneyStands.Promised> promised(SecureResourcesForm form) {
-        return told(form).stream()
-                .map(it -> new MoneyStands.Promised(it.contributor(), it.purpose(), it.currency(), it.amount()))
+    private static List<ReceivedMoneyRule.Promised> promised(SecureResourcesForm form) {
+        return contributions(form).stream()
+                .map(it -> new ReceivedMoneyRule.Promised(it.contributor(), it.purpose(), it.currency(), it.amount()))
                 .toList();
     }
 
     @Override
     public Map<String, Object> submitted(TaskFacts task, SecureResourcesForm form) {
-        resources.secured(task.initiativeId(), form.yearlyBudget(), form.yearsCovered(), told(form));
+        resources.secured(task.initiativeId(), form.yearlyBudget(), form.yearsCovered(), contributions(form));
         return Map.of();
     }
 
-    private static List<PhaseResources.Told> told(SecureResourcesForm form) {
+    private static List<PhaseResources.Told> contributions(SecureResourcesForm form) {
         Stream<PhaseResources.Told> cash = stream(form.cash())
                 .map(row -> new PhaseResources.Told(
                         row.contributor(),

@@ -5,7 +5,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.List;
 import org.hito.command.NotACommand;
-import org.hito.creation.importing.BringInInitiativeStart;
+import org.hito.creation.importing.ImportInitiativeCommand;
 import org.hito.onboarding.workbook.ArrivalTemplate;
 import org.hito.onboarding.workbook.InitiativeImporter;
 import org.hito.onboarding.workbook.ReadSheets;
@@ -55,7 +55,7 @@ class ArrivalSheetPages {
     @TodayOnly
     @GetMapping("/initiatives/brought-in/file")
     String blank() {
-        forms.form(BringInInitiativeStart.class, null);
+        forms.form(ImportInitiativeCommand.class, null);
         return "creation/arrival-file";
     }
 
@@ -84,7 +84,7 @@ class ArrivalSheetPages {
     @GetMapping({"/initiatives/brought-in/template.xlsx", "/api/initiatives/brought-in/template.xlsx"})
     @Operation(operationId = "arrivalSheet_template", summary = "Download the workbook template for an existing initiative")
     void template(HttpServletResponse response) throws IOException {
-        forms.form(BringInInitiativeStart.class, null);
+        forms.form(ImportInitiativeCommand.class, null);
         response.setContentType(WORKBOOK);
         response.setHeader("Content-Disposition", "attachment; filename=\"hito.xlsx\"");
         template.write(response.getOutputStream());

@@ -1,0 +1,64 @@
+package org.hito.creation.check;
+
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.hito.council.rule.RuleMessage;
+import org.hito.initiative.Phase;
+import org.hito.platform.StateMoved;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/**
+ * Runs a phase's checks again after an answer was corrected. It rejects a correction that opens or closes gaps, because the
+ * gaps have already determined the path of the process.
+ */
+@Component
+public class RerunPhaseChecks {
+
+    private final PhaseChecks checks;
+    private final CheckMobilisation mobilisation;
+    private final CheckReadiness readiness;
+    private final MessageSource messages;
+
+    RerunPhaseChecks(PhaseChecks checks, CheckMobilisation mobilisation, CheckReadiness readiness, MessageSource messages) {
+        this.checks = checks;
+        this.mobilisation = mobilisation;
+        this.readiness = readiness;
+        this.messages = messages;
+    }
+
+    /**
+     * Does nothing if the phase has not been checked yet, or in phase IV, whose check reads no answers.
+     *
+     * @param round number of the next submission
+     * @param processDefinition the definition whose decision tables checked the phase
+     */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void execute(UUID initiative, Phase phase, int round, String processDefinition) {
+        if (phase == Phase.IMPLEMENTATION || checks.of(initiative, phase, round).isEmpty()) {
+            return;
+        }
+        List<RuleMessage> before = checks.gaps(initiative, phase, round);
+        if (phase == Phase.MOBILISATION) {
+            mobilisation.execute(initiative, round, processDefinition);
+        } else {
+            readiness.execute(initiative, round, processDefinition);
+        }
+        List<RuleMessage> after = checks.gaps(initiative, phase, round);
+        String opened = after.stream()
+                // A correction removes no step. An earlier version of Hito stored such a point as missing.
+                .filter(it -> !before.contains(it) && !NotAssessed.is(it.key()))
+                .map(it -> it.in(messages, LocaleContextHolder.getLocale()))
+                .collect(Collectors.joining(" "));
+        if (!opened.isEmpty()) {
+            throw new StateMoved("problem.correction-opens-gaps", opened);
+        }
+        if (after.size() < before.size()) {
+            throw new StateMoved("problem.correction-closes-gaps");
+        }
+    }
+}

@@ -1,0 +1,70 @@
+package org.hito.creation.direction;
+
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.Irreversible;
+import org.hito.command.Redirect;
+import org.hito.command.ReasonRequest;
+import org.hito.initiative.Initiatives;
+import org.hito.initiative.PassDirection;
+import org.hito.platform.Permission;
+import org.springframework.core.annotation.Order;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Ends the term of an acting director, on request or because its last day has passed. */
+@Order(2)
+@CommandRoute(
+        name = "end-stand-in",
+        summary = "End the term of the acting director early",
+        page = "/initiatives/{id}/direction/end",
+        operation = "direction_end",
+        may = "end-stand-in",
+        errors = CommandRoute.Errors.NONE)
+@Irreversible("confirm.end-stand-in")
+public class EndActingDirector implements InputCommand<DirectedInitiative, ReasonRequest, DirectedInitiative> {
+
+    private final DirectorChangeAccess directorChangeAccess;
+    private final HandOverInitiative handOverInitiative;
+    private final PassDirection direction;
+    private final Initiatives initiatives;
+    private final TransactionTemplate transaction;
+
+    EndActingDirector(
+            DirectorChangeAccess directorChangeAccess,
+            HandOverInitiative handOverInitiative,
+            PassDirection direction,
+            Initiatives initiatives,
+            TransactionTemplate transaction) {
+        this.directorChangeAccess = directorChangeAccess;
+        this.handOverInitiative = handOverInitiative;
+        this.direction = direction;
+        this.initiatives = initiatives;
+        this.transaction = transaction;
+    }
+
+    @Override
+    public Permission permission(DirectedInitiative subject) {
+        return directorChangeAccess.permissionToEnd(subject.initiative());
+    }
+
+    @Override
+    public DirectedInitiative execute(DirectedInitiative subject, ReasonRequest input, InputCheck check) {
+        String grounds = check.grounds(input.grounds());
+        check.validate();
+        handOverInitiative.returnToDirector(subject.initiative(), grounds);
+        return directorChangeAccess.changed(subject.initiative());
+    }
+
+    @Override
+    public Redirect redirect(DirectedInitiative subject, DirectedInitiative changed, Redirect standard) {
+        return directorChangeAccess.redirect(changed, standard).notice("creation.direction.ended", "good");
+    }
+
+    /** Ends all expired terms, each in its own transaction. */
+    public void endExpired() {
+        direction
+                .over()
+                .forEach(id -> transaction.executeWithoutResult(status -> handOverInitiative.returnToDirector(initiatives.get(id), null)));
+    }
+}

@@ -1,0 +1,90 @@
+package org.hito.creation.dossier;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.UUID;
+import org.hito.creation.phase.Registrations;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.Phase;
+import org.hito.platform.NotAllowed;
+import org.hito.platform.Permission;
+import org.hito.platform.ProblemException;
+import org.hito.workflow.task.TaskForms;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The entry point for correcting a dossier: the registration or any finished step, identified by its form. */
+@Component
+public class DossierCorrections {
+
+    private final InitiativeAccess access;
+    private final CorrectStep steps;
+    private final CorrectRegistration registration;
+    private final MessageSource messages;
+
+    DossierCorrections(InitiativeAccess access, CorrectStep steps, CorrectRegistration registration, MessageSource messages) {
+        this.access = access;
+        this.steps = steps;
+        this.registration = registration;
+        this.messages = messages;
+    }
+
+    /**
+     * Marks the sections of the live dossier that the current user may correct. A section that is locked only because of the
+     * step itself gets an explanation.
+     */
+    DossierView offered(Initiative initiative, DossierView dossier) {
+        if (!PhaseCorrectionRule.permission(initiative, dossier.phase()).isGranted()) {
+            return dossier;
+        }
+        Map<String, Permission> leaves = new HashMap<>(steps.permissions(initiative, dossier.phase()));
+        if (dossier.phase() == Phase.MOBILISATION) {
+            leaves.put(Registrations.FORM, registration.permission(initiative));
+        }
+        return dossier.with(dossier.sections().stream()
+                .map(it -> offered(it, leaves.getOrDefault(it.form(), Permission.granted())))
+                .toList());
+    }
+
+    private DossierView.Section offered(DossierView.Section section, Permission permission) {
+        return permission
+                .denial()
+                .map(it -> it instanceof NotAllowed ? section : section.fixed(message(it)))
+                .orElseGet(section::correctable);
+    }
+
+    private String message(ProblemException refusal) {
+        Locale locale = LocaleContextHolder.getLocale();
+        return messages.getMessage(refusal.messageKey(), refusal.args(), locale);
+    }
+
+    /** Returns the form with its current answers, if the user may correct them now. */
+    @Transactional(readOnly = true)
+    public TaskForms.Handed form(UUID id, String form) {
+        Initiative initiative = access.atWork(id);
+        return form.equals(Registrations.FORM) ? registration.form(initiative) : steps.form(initiative, form);
+    }
+
+    /** Returns warnings about what these answers would change permanently. */
+    @Transactional(readOnly = true)
+    public List<String> warnings(UUID id, String form, ObjectNode sent) {
+        return form.equals(Registrations.FORM) ? List.of() : steps.warnings(access.atWork(id), form, sent);
+    }
+
+    /** Stores the correction with its reason. */
+    @Transactional
+    public void execute(UUID id, String form, ObjectNode sent) {
+        access.atWork(id);
+        if (form.equals(Registrations.FORM)) {
+            registration.execute(id, sent);
+        } else {
+            steps.execute(id, form, sent);
+        }
+    }
+}

@@ -1,0 +1,65 @@
+package org.hito.creation.dossier;
+
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.UUID;
+import org.hito.form.FormValue;
+import org.hito.initiative.Initiative;
+import org.hito.platform.PdfPrinter;
+import org.hito.platform.PdfSheet;
+import org.hito.platform.web.Moments;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+
+/** Prints a submitted dossier as a PDF with its fingerprint. Charts and the map are printed as their data tables. */
+@Component
+public class DossierPdf {
+
+    /** A table with more columns is printed row by row, because its text would not fit side by side. */
+    private static final int WIDEST = 5;
+
+    /** A step with the line below its title, and its answers. */
+    public record Chapter(String title, String by, List<FormValue> values) {}
+
+    /** A consultation of the advisory council, with its closing date. */
+    public record PrintedConsultation(DossierView.Consultation said, String day) {}
+
+    private final ReadDossier read;
+    private final PdfPrinter printer;
+    private final Moments moments;
+
+    DossierPdf(ReadDossier read, PdfPrinter printer, Moments moments) {
+        this.read = read;
+        this.printer = printer;
+        this.moments = moments;
+    }
+
+    /** The same bytes for the same submission and language. */
+    public byte[] print(Initiative initiative, FrozenDossier frozen) {
+        DossierView dossier = read.frozen(frozen);
+        Locale language = LocaleContextHolder.getLocale();
+        Map<String, Object> values = new LinkedHashMap<>();
+        values.put("language", language.getLanguage());
+        values.put("name", initiative.name());
+        values.put("reference", initiative.reference());
+        values.put("dossier", dossier);
+        values.put("frozen", frozen);
+        values.put("at", moments.moment(frozen.at()));
+        values.put("widest", WIDEST);
+        values.put(
+                "heard",
+                dossier.opinions().stream()
+                        .map(it -> new PrintedConsultation(it, moments.day(it.closedAt())))
+                        .toList());
+        values.put("chapters", dossier.sections().stream().map(this::chapter).toList());
+        UUID paper = UUID.nameUUIDFromBytes((frozen.id() + language.getLanguage()).getBytes(StandardCharsets.UTF_8));
+        return printer.print(new PdfSheet("creation/dossier-paper", values, language, paper, frozen.at()));
+    }
+
+    private Chapter chapter(DossierView.Section section) {
+        return new Chapter(section.title(), section.author() + ", " + moments.day(section.at()), section.values());
+    }
+}

@@ -1,0 +1,41 @@
+package org.hito.creation.dossier;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.RegisteredActor;
+import org.hito.organisation.register.Standing;
+import org.hito.platform.SearchWords;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.JsonNode;
+
+/** Finds the organisations named in a dossier that the admission rules reject or find incomplete, with the reasons. */
+@Component
+public class NonAdmittedFirmFinder {
+
+    private static final Set<Standing> OUTSIDE = Set.of(Standing.NOT_ADMITTED, Standing.TO_COMPLETE);
+
+    private final ActorRegister register;
+
+    NonAdmittedFirmFinder(ActorRegister register) {
+        this.register = register;
+    }
+
+    public List<RegisteredActor> of(UUID initiative, DossierView dossier) {
+        Set<String> words = new HashSet<>();
+        dossier.sections().forEach(it -> collect(it.data(), words));
+        return register.of(initiative).stream()
+                .filter(it -> OUTSIDE.contains(it.standing()))
+                .filter(it -> words.contains(SearchWords.plain(it.actor().name())))
+                .toList();
+    }
+
+    private static void collect(JsonNode data, Set<String> words) {
+        if (data.isString()) {
+            words.add(SearchWords.plain(data.asString()));
+        }
+        data.forEach(it -> collect(it, words));
+    }
+}

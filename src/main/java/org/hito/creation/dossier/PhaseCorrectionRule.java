@@ -1,0 +1,21 @@
+package org.hito.creation.dossier;
+
+import org.hito.initiative.Initiative;
+import org.hito.initiative.Phase;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+
+/** Allows corrections to a phase's answers until its milestone is submitted to the council, and again after it is returned. */
+final class PhaseCorrectionRule {
+
+    private PhaseCorrectionRule() {}
+
+    static Permission permission(Initiative initiative, Phase phase) {
+        return initiative
+                .status()
+                .work()
+                .unless(
+                        !initiative.milestone(phase).status().open(),
+                        () -> new StateMoved("problem.correction-submitted", phase.number()));
+    }
+}

@@ -1,0 +1,115 @@
+package org.hito.creation.importing;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.hito.audit.AuditStream;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
+import org.hito.council.round.RoundsOfInitiative;
+import org.hito.creation.phase.LifecycleTransition;
+import org.hito.creation.phase.NotifyDelay;
+import org.hito.creation.phase.PhaseModels;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.InitiativeFormalised;
+import org.hito.initiative.InitiativePlacedAnew;
+import org.hito.initiative.Phase;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+import org.hito.workflow.engine.Processes;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/**
+ * Moves an imported initiative to another phase, because the phase given at the import was wrong. Its open tasks end.
+ * Answers entered in the meantime stay in its dossier and prefill later forms.
+ */
+@Component
+class CorrectImportedPhase {
+
+    private final RoundsOfInitiative rounds;
+    private final InitiativeImportTable arrivals;
+    private final InitiativeDataImporter has;
+    private final PastMilestoneDates days;
+    private final Processes processes;
+    private final LifecycleTransition turn;
+    private final NotifyDelay delays;
+    private final AuditLog auditLog;
+    private final ImportedWorkbooks imports;
+
+    CorrectImportedPhase(
+            RoundsOfInitiative rounds,
+            InitiativeImportTable arrivals,
+            InitiativeDataImporter has,
+            PastMilestoneDates days,
+            Processes processes,
+            LifecycleTransition turn,
+            NotifyDelay delays,
+            AuditLog auditLog,
+            ImportedWorkbooks imports) {
+        this.rounds = rounds;
+        this.arrivals = arrivals;
+        this.has = has;
+        this.days = days;
+        this.processes = processes;
+        this.turn = turn;
+        this.delays = delays;
+        this.auditLog = auditLog;
+        this.imports = imports;
+    }
+
+    /** Granted only while no matter that depends on the phase has been submitted to a council. */
+    Permission permission(Initiative initiative) {
+        return Permission.granted()
+                .and(initiative.status().work())
+                .unless(
+                        initiative.milestones().stream().anyMatch(it -> it.round() > 0)
+                                || rounds.askedAboutYears(initiative.id()),
+                        () -> new StateMoved("problem.arrival-decided-here"))
+                .unless(
+                        imports.of(initiative.id()).stream()
+                                .anyMatch(it -> !it.summary().isEmpty()),
+                        () -> new StateMoved("problem.arrival-has-past"));
+    }
+
+    /**
+     * @param all the dates of all milestones, in order
+     * @param passed those decided before the import
+     */
+    void change(
+            Initiative initiative, List<LocalDate> all, List<PassedMilestone> passed, @Nullable LocalDate launched) {
+        permission(initiative).require();
+        List<Instant> moments = passed.stream().map(it -> days.moment(it.day())).toList();
+        initiative.stoodElsewhere(all, moments, launched);
+    }
+
+    /** Moves the process; the initiative itself has already been changed. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void execute(UUID id, InitiativeImport before, CorrectArrivalForm form) {
+        Standing now = form.phase();
+        Phase phase = now.phase();
+        arrivals.correctPhase(id, phase);
+        auditLog.record(AuditEntry.of(AuditStream.initiative(id), "initiative.standing-corrected")
+                .with("standingBefore", Standing.of(before.phase()).name())
+                .with("standing", now.name())
+                .with(
+                        "launchedOn",
+                        form.launchedOn() == null ? null : form.launchedOn().toString())
+                .with("grounds", form.grounds()));
+        processes.end(PhaseModels.LIFECYCLE, List.of(id.toString()));
+        turn.announce(new InitiativePlacedAnew(id));
+        form.passed().forEach(it -> delays.submitted(id, it.phase()));
+        if (now == Standing.OPERATING) {
+            has.scheduleAsPlanned(id);
+        }
+        processes.startAt(
+                PhaseModels.entry(phase), PhaseModels.LIFECYCLE, id.toString(), Map.of("initiativeId", id.toString()));
+        if (phase == null || phase == Phase.IMPLEMENTATION) {
+            turn.announce(new InitiativeFormalised(id));
+        }
+    }
+}

@@ -1,0 +1,223 @@
+package org.hito.creation.importing;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.audit.ChangeLog;
+import org.hito.command.CommandRoute;
+import org.hito.command.Edit;
+import org.hito.command.Redirect;
+import org.hito.council.round.RoundsOfInitiative;
+import org.hito.creation.phase.MilestoneDateValidator;
+import org.hito.creation.phase.LifecycleTransition;
+import org.hito.form.FieldError;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.MilestonePlan;
+import org.hito.initiative.Phase;
+import org.hito.initiative.TeamRole;
+import org.hito.platform.BadInput;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+import org.hito.workflow.task.Answers;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
+import org.hito.workflow.task.FormPrefill;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The director corrects the phase and the past milestones of an imported initiative, until the council has confirmed them.
+ * The earlier values stay in the audit log. An open vote is withdrawn and opened again with the corrected values.
+ */
+@CommandRoute(
+        name = "correct-arrival",
+        summary = "Correct the phase and past milestones of an initiative that was brought in",
+        page = "/initiatives/{id}/arrival/correction",
+        operation = "arrival_correct")
+@CommandForm(title = "creation.arrival.correction", lead = "creation.arrival.correction.lead", branching = true)
+public class CorrectInitiativeImport implements FormCommand<InitiativeImportContext, InitiativeImport>, Edit<InitiativeImportContext> {
+
+    private static final String PHASE = "phase";
+
+    private final InitiativeImportTable arrivals;
+    private final InitiativeAccess access;
+    private final CorrectImportedPhase place;
+    private final ImportCorrections corrections;
+    private final RequestImportConfirmation ask;
+    private final RoundsOfInitiative rounds;
+    private final LifecycleTransition turn;
+    private final PastMilestoneDates days;
+    private final MilestoneDateValidator dates;
+    private final MessageSource texts;
+    private final JsonMapper json;
+
+    CorrectInitiativeImport(
+            InitiativeImportTable arrivals,
+            InitiativeAccess access,
+            CorrectImportedPhase place,
+            ImportCorrections corrections,
+            RequestImportConfirmation ask,
+            RoundsOfInitiative rounds,
+            LifecycleTransition turn,
+            PastMilestoneDates days,
+            MilestoneDateValidator dates,
+            MessageSource texts,
+            JsonMapper json) {
+        this.arrivals = arrivals;
+        this.access = access;
+        this.place = place;
+        this.corrections = corrections;
+        this.ask = ask;
+        this.rounds = rounds;
+        this.turn = turn;
+        this.days = days;
+        this.dates = dates;
+        this.texts = texts;
+        this.json = json;
+    }
+
+    @Override
+    public Permission permission(InitiativeImportContext subject) {
+        return access.permission(subject.initiative(), TeamRole.DIRECTOR)
+                .unless(subject.recorded() == null, InitiativeNotImported::new);
+    }
+
+    @Override
+    public ChangeLog changes(InitiativeImportContext subject) {
+        return ChangeLog.ofInitiative(
+                subject.initiative().id(),
+                "initiative.standing-corrected",
+                "initiative.earlier-milestone-corrected",
+                "initiative.earlier-launch-corrected",
+                "initiative.earlier-minutes");
+    }
+
+    @Override
+    public FormPrefill prefill(InitiativeImportContext subject) {
+        Initiative initiative = subject.initiative();
+        InitiativeImport initiativeImport = subject.arrival();
+        ObjectNode data = json.createObjectNode();
+        data.put(PHASE, Standing.of(initiativeImport.phase()).name());
+        initiativeImport.passed().forEach(it -> data.put(
+                        "decided" + it.phase().milestone(), it.day().toString())
+                .put("decidedBy" + it.phase().milestone(), it.decidedBy()));
+        if (initiative.launchedOn() != null) {
+            data.put("launchedOn", initiative.launchedOn().toString());
+        }
+        return new FormPrefill(
+                data,
+                Map.of(),
+                null,
+                // future milestones already have their planned dates
+                Stream.of(Phase.values())
+                        .filter(it -> !initiative.milestone(it).broughtIn())
+                        .collect(Collectors.toMap(CorrectInitiativeImport::planned, it -> "=true")),
+                place.permission(initiative)
+                        .denial()
+                        .map(it -> Map.of(
+                                PHASE,
+                                texts.getMessage(
+                                        "creation.arrival.phase-stays", null, LocaleContextHolder.getLocale())))
+                        .orElse(Map.of()));
+    }
+
+    /** No correction is possible once the council has confirmed the import, or while a session has it on its agenda. */
+    @Override
+    public Permission precondition(InitiativeImportContext subject) {
+        Initiative initiative = subject.initiative();
+        InitiativeImport initiativeImport = subject.arrival();
+        return Permission.granted()
+                .unless(
+                        !initiativeImport.confirmation().canBeAsked()
+                                && !(initiativeImport.item() != null
+                                        && initiativeImport.confirmation() == InitiativeImport.Confirmation.ASKED
+                                        && rounds.canBeTakenBack(initiativeImport.item())),
+                        () -> new StateMoved("problem.arrival-confirmed"))
+                .unless(
+                        initiativeImport.passed().isEmpty()
+                                && !place.permission(initiative).isGranted(),
+                        () -> new StateMoved("problem.arrival-nothing-passed"));
+    }
+
+    @Override
+    public InitiativeImport execute(InitiativeImportContext subject, FormInput input) {
+        Initiative was = subject.initiative();
+        UUID id = was.id();
+        InitiativeImport before = subject.arrival();
+        if (!input.raw().hasNonNull(PHASE)) {
+            // Older API clients treat the phase as read-only and do not send it.
+            input.raw().put(PHASE, Standing.of(before.phase()).name());
+        }
+        CorrectArrivalForm form = input.validate(CorrectArrivalForm.class, it -> wrongDays(it, was));
+        boolean moves = form.phase().phase() != before.phase();
+        turn.change(id, it -> {
+            // Checked again under the lock, because the council may have been asked in the meantime.
+            precondition(new InitiativeImportContext(it, arrival(id))).require();
+            if (moves) {
+                place.change(it, form.days(it), form.passed(), form.launchedOn());
+            } else {
+                form.passed().forEach(now -> it.decidedElsewhere(now.phase(), now.day(), days.moment(now.day())));
+                if (form.launchedOn() != null) {
+                    it.launchedElsewhere(form.launchedOn());
+                }
+            }
+            return it;
+        });
+        boolean changed = corrections.record(id, before.passed(), form, moves ? null : was.launchedOn());
+        if (moves) {
+            place.execute(id, before, form);
+        } else if (!changed) {
+            throw new BadInput("problem.nothing-corrected");
+        }
+        if (before.confirmation() == InitiativeImport.Confirmation.ASKED) {
+            rounds.takeBack(Objects.requireNonNull(before.item()), form.grounds());
+            ask.ask(id);
+        }
+        return arrival(id);
+    }
+
+    @Override
+    public Redirect redirect(InitiativeImportContext subject, InitiativeImport corrected, Redirect standard) {
+        boolean asked = corrected.confirmation() == InitiativeImport.Confirmation.ASKED;
+        return standard.notice("creation.arrival.correction." + (asked ? "asked" : "done"));
+    }
+
+    /** Checks that past milestones are in order, and that newly planned dates follow the order of the plan. */
+    private List<FieldError> wrongDays(Answers answers, Initiative initiative) {
+        List<FieldError> errors = new ArrayList<>(PastMilestoneDates.orderErrors(answers));
+        Function<Phase, Optional<LocalDate>> told = phase -> answers.day(planned(phase));
+        SortedMap<Phase, LocalDate> ahead = new TreeMap<>();
+        Stream.of(Phase.values())
+                .filter(it -> answers.day("decided" + it.milestone()).isEmpty())
+                .forEach(it -> told.apply(it)
+                        .or(() -> Optional.of(initiative.milestone(it))
+                                .filter(milestone -> !milestone.broughtIn())
+                                .map(milestone -> milestone.planned()))
+                        .ifPresent(day -> ahead.put(it, day)));
+        MilestonePlan plan = MilestonePlan.first(ahead);
+        ahead.forEach((phase, day) -> told.apply(phase)
+                .ifPresent(it -> errors.addAll(dates.outOfOrder(planned(phase), plan, phase, day, false))));
+        return errors;
+    }
+
+    private static String planned(Phase phase) {
+        return "planned" + phase.milestone();
+    }
+
+    private InitiativeImport arrival(UUID id) {
+        return arrivals.of(id).orElseThrow(InitiativeNotImported::new);
+    }
+}

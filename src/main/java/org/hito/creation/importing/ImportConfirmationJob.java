@@ -1,0 +1,60 @@
+package org.hito.creation.importing;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.hito.council.body.Bodies;
+import org.hito.council.body.Seat;
+import org.hito.initiative.Initiatives;
+import org.hito.platform.Actor;
+import org.hito.platform.CurrentActor;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
+
+/**
+ * Asks a new council to confirm the initiatives that were imported before it existed. Only those seated when a matter is
+ * submitted vote on it, and seats are filled one by one, so the job waits until the seats are unchanged between two hourly
+ * runs.
+ */
+@Component
+public class ImportConfirmationJob {
+
+    private final InitiativeImportTable arrivals;
+    private final RequestImportConfirmation ask;
+    private final Initiatives initiatives;
+    private final Bodies bodies;
+    private final CurrentActor currentActor;
+    private Map<UUID, List<Seat>> before = Map.of();
+
+    ImportConfirmationJob(
+            InitiativeImportTable arrivals,
+            RequestImportConfirmation ask,
+            Initiatives initiatives,
+            Bodies bodies,
+            CurrentActor currentActor) {
+        this.arrivals = arrivals;
+        this.ask = ask;
+        this.initiatives = initiatives;
+        this.bodies = bodies;
+        this.currentActor = currentActor;
+    }
+
+    @Scheduled(initialDelayString = "5m", fixedDelayString = "1h")
+    public synchronized void ask() {
+        Map<UUID, List<Seat>> now = new HashMap<>();
+        List<UUID> ready = arrivals.neverAsked().stream()
+                .filter(it -> {
+                    UUID council = ask.council(initiatives.get(it));
+                    return council != null
+                            && bodies.canDecide(council)
+                            && now.computeIfAbsent(council, bodies::seats).equals(before.get(council));
+                })
+                .toList();
+        before = now;
+        currentActor.as(Actor.PROCESS, () -> {
+            ready.forEach(ask::askAutomatically);
+            return ready;
+        });
+    }
+}

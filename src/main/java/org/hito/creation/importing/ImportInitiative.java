@@ -1,0 +1,89 @@
+package org.hito.creation.importing;
+
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.hito.audit.AuditStream;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
+import org.hito.creation.phase.LifecycleTransition;
+import org.hito.creation.phase.PhaseModels;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.InitiativeFormalised;
+import org.hito.initiative.Initiatives;
+import org.hito.initiative.Phase;
+import org.hito.initiative.Registration;
+import org.hito.workflow.engine.Processes;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Imports an existing initiative in its current phase and starts its process there, which creates the first task of that
+ * phase or year.
+ */
+@Component
+class ImportInitiative {
+
+    private final Initiatives initiatives;
+    private final InitiativeImportTable arrivals;
+    private final InitiativeDataImporter has;
+    private final Processes processes;
+    private final LifecycleTransition turn;
+    private final AuditLog auditLog;
+    private final PastMilestoneDates days;
+    private final Clock clock;
+
+    ImportInitiative(
+            Initiatives initiatives,
+            InitiativeImportTable arrivals,
+            InitiativeDataImporter has,
+            Processes processes,
+            LifecycleTransition turn,
+            AuditLog auditLog,
+            PastMilestoneDates days,
+            Clock clock) {
+        this.initiatives = initiatives;
+        this.arrivals = arrivals;
+        this.has = has;
+        this.processes = processes;
+        this.turn = turn;
+        this.auditLog = auditLog;
+        this.days = days;
+        this.clock = clock;
+    }
+
+    /** @param data the submitted form, stored for the dossier */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public Initiative execute(Registration registration, UUID director, BringInInitiativeForm form, ObjectNode data) {
+        Phase phase = form.phase().phase();
+        List<PassedMilestone> passed = form.passed();
+        UUID id = initiatives
+                .bringIn(
+                        registration,
+                        passed.stream().map(it -> days.moment(it.day())).toList(),
+                        form.launchedOn(),
+                        director)
+                .id();
+        arrivals.add(id, phase, director, clock.instant());
+        auditLog.record(AuditEntry.of(AuditStream.initiative(id), "initiative.brought-in")
+                .with("standing", form.phase().name())
+                .with(
+                        "launchedOn",
+                        form.launchedOn() == null ? null : form.launchedOn().toString())
+                .with("data", data));
+        passed.forEach(it -> {
+            arrivals.saveMilestone(id, it);
+            auditLog.record(it.entry(id));
+        });
+        has.importData(id, form, data);
+        processes.startAt(
+                PhaseModels.entry(phase), PhaseModels.LIFECYCLE, id.toString(), Map.of("initiativeId", id.toString()));
+        if (phase == null || phase == Phase.IMPLEMENTATION) {
+            turn.announce(new InitiativeFormalised(id));
+        }
+        return initiatives.get(id);
+    }
+}

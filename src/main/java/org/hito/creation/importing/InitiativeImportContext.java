@@ -1,0 +1,58 @@
+package org.hito.creation.importing;
+
+import java.util.UUID;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.InitiativeAccess;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/**
+ * The subject of commands on an initiative's import.
+ *
+ * @param recorded null if the initiative began in Hito
+ */
+public record InitiativeImportContext(Initiative initiative, @Nullable InitiativeImport recorded) {
+
+    /** Throws {@link InitiativeNotImported} if the initiative began here. */
+    public InitiativeImport arrival() {
+        if (recorded == null) {
+            throw new InitiativeNotImported();
+        }
+        return recorded;
+    }
+
+    @Component
+    static class Loader implements SubjectLoader<InitiativeImportContext> {
+
+        private final InitiativeAccess access;
+        private final InitiativeImportTable arrivals;
+
+        Loader(InitiativeAccess access, InitiativeImportTable arrivals) {
+            this.access = access;
+            this.arrivals = arrivals;
+        }
+
+        @Override
+        public InitiativeImportContext find(Target target) {
+            Initiative initiative = access.visible(target.id("problem.initiative-not-found"));
+            return new InitiativeImportContext(initiative, arrivals.of(initiative.id()).orElse(null));
+        }
+
+        @Override
+        public String page(InitiativeImportContext subject) {
+            return "/initiatives/" + subject.initiative().id() + "/arrival";
+        }
+
+        @Override
+        public String title(InitiativeImportContext subject) {
+            return subject.initiative().name();
+        }
+
+        @Override
+        public UUID initiative(InitiativeImportContext subject) {
+            return subject.initiative().id();
+        }
+    }
+}

@@ -1,0 +1,11 @@
+package org.hito.creation.importing;
+
+import org.hito.platform.NotFound;
+
+/** Thrown when an initiative has no import record because it began in Hito. */
+public class InitiativeNotImported extends NotFound {
+
+    public InitiativeNotImported() {
+        super("problem.not-brought-in");
+    }
+}

@@ -1,0 +1,230 @@
+package org.hito.creation.importing;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.UUID;
+import org.hito.audit.AuditStream;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
+import org.hito.command.ButtonCommand;
+import org.hito.command.CommandRoute;
+import org.hito.council.item.MessageLineTemplates;
+import org.hito.council.item.TitleTemplates;
+import org.hito.council.item.ItemKind;
+import org.hito.council.item.Question;
+import org.hito.council.round.PutToVote;
+import org.hito.creation.registration.InitiativeDefaults;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.InitiativeBodies;
+import org.hito.initiative.Initiatives;
+import org.hito.initiative.TeamRole;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+import org.hito.platform.web.Moments;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/**
+ * Asks the council to confirm the phase of an imported initiative, and the earlier decisions in its workbooks. The director
+ * asks again after a rejection, or if there was no council before.
+ */
+@CommandRoute(
+        name = "ask-to-confirm-arrival",
+        summary = "Ask the council again to confirm an initiative that was brought in",
+        page = "/initiatives/{id}/arrival/ask",
+        operation = "arrival_ask",
+        notice = "creation.arrival.asked")
+public class RequestImportConfirmation implements ButtonCommand<InitiativeImportContext, InitiativeImport>, TitleTemplates {
+
+    private final InitiativeImportTable arrivals;
+    private final Initiatives initiatives;
+    private final InitiativeAccess access;
+    private final InitiativeDefaults around;
+    private final PutToVote council;
+    private final AuditLog auditLog;
+    private final Moments moments;
+    private final MessageSource texts;
+    private final ImportedWorkbooks imports;
+    private final ImportQuestions questions;
+
+    RequestImportConfirmation(
+            InitiativeImportTable arrivals,
+            Initiatives initiatives,
+            InitiativeAccess access,
+            InitiativeDefaults around,
+            PutToVote council,
+            AuditLog auditLog,
+            Moments moments,
+            MessageSource texts,
+            ImportedWorkbooks imports,
+            ImportQuestions questions) {
+        this.arrivals = arrivals;
+        this.initiatives = initiatives;
+        this.access = access;
+        this.around = around;
+        this.council = council;
+        this.auditLog = auditLog;
+        this.moments = moments;
+        this.texts = texts;
+        this.imports = imports;
+        this.questions = questions;
+    }
+
+    @Override
+    public Permission permission(InitiativeImportContext subject) {
+        Initiative initiative = subject.initiative();
+        InitiativeImport initiativeImport = subject.arrival();
+        return access.permission(initiative, TeamRole.DIRECTOR)
+                .and(initiative.status().work())
+                .unless(
+                        !initiativeImport.confirmation().canBeAsked()
+                                && unasked(initiative.id()).isEmpty(),
+                        () -> StateMoved.slip("problem.arrival-asked"))
+                .unless(council(initiative) == null, () -> new StateMoved("problem.arrival-no-council"));
+    }
+
+    @Override
+    public InitiativeImport execute(InitiativeImportContext subject) {
+        UUID id = subject.initiative().id();
+        InitiativeImportContext locked = initiatives.change(id, it -> {
+            // Checked again under the lock, so that two requests cannot both open a vote.
+            InitiativeImportContext current = new InitiativeImportContext(it, arrivals.of(id).orElse(null));
+            permission(current).require();
+            it.decidedBy(Objects.requireNonNull(council(it)));
+            return current;
+        });
+        if (locked.arrival().confirmation().canBeAsked()) {
+            putToVote(locked.initiative(), locked.arrival());
+        } else {
+            questions.askToConfirm(locked.initiative(), unasked(id));
+        }
+        return arrivals.of(id).orElseThrow();
+    }
+
+    private List<ImportedWorkbook> unasked(UUID initiative) {
+        return imports.of(initiative).stream()
+                .filter(it -> it.isPending() && it.confirmation().canBeAsked())
+                .toList();
+    }
+
+    /**
+     * Asks the council to confirm an imported workbook. It is included in the matter about the initiative's import if that
+     * has not been submitted yet.
+     *
+     * @param decisions a line for each earlier decision in it
+     */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void imported(UUID id, UUID batch, List<String> decisions) {
+        ImportedWorkbook past = imports.add(batch, id, String.join("\n", decisions));
+        Initiative initiative = initiatives.get(id);
+        InitiativeImport initiativeImport = arrivals.of(id).orElseThrow();
+        if (initiativeImport.confirmation() != InitiativeImport.Confirmation.OPEN) {
+            questions.askToConfirm(initiative, List.of(past));
+        } else if (initiative.body() != null) {
+            putToVote(initiative, initiativeImport);
+        }
+    }
+
+    /** Submits the confirmation automatically, unless the director has already done so. */
+    @Transactional
+    void askAutomatically(UUID id) {
+        boolean asks = initiatives.change(id, it -> {
+            UUID council = council(it);
+            boolean waits = council != null
+                    && it.status().work().isGranted()
+                    && arrivals.of(id).orElseThrow().confirmation() == InitiativeImport.Confirmation.OPEN;
+            if (waits) {
+                it.decidedBy(Objects.requireNonNull(council));
+            }
+            return waits;
+        });
+        if (asks) {
+            ask(id);
+        }
+    }
+
+    /** Returns the council that confirms the import, or null if there is none yet. */
+    public @Nullable UUID council(Initiative initiative) {
+        return initiative.body() == null ? around.council() : initiative.body();
+    }
+
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void ask(UUID id) {
+        putToVote(initiatives.get(id), arrivals.of(id).orElseThrow());
+    }
+
+    private void putToVote(Initiative initiative, InitiativeImport initiativeImport) {
+        UUID id = initiative.id();
+        List<ImportedWorkbook> included = imports.of(id).stream()
+                .filter(it -> it.confirmation().canBeAsked()
+                        || (it.confirmation() == InitiativeImport.Confirmation.ASKED
+                                && Objects.equals(it.item(), initiativeImport.item())))
+                .toList();
+        UUID item = council.execute(new Question(
+                Objects.requireNonNull(initiative.body()),
+                ItemKind.STRATEGIC,
+                id,
+                null,
+                null,
+                1,
+                beginning(LocaleContextHolder.getLocale()) + initiative.name(),
+                text(initiativeImport, included),
+                List.of(),
+                List.of(),
+                initiative.directing(),
+                initiativeImport.item()));
+        arrivals.confirmationRequested(id, item);
+        included.forEach(it -> imports.update(it, InitiativeImport.Confirmation.ASKED, item));
+        AuditEntry asked = AuditEntry.of(AuditStream.initiative(id), "initiative.confirmation-asked")
+                .with("item", item.toString());
+        auditLog.record(InitiativeBodies.told(asked, initiative));
+    }
+
+    private String text(InitiativeImport initiativeImport, List<ImportedWorkbook> included) {
+        List<String> lines = new ArrayList<>();
+        lines.add(say(
+                "creation.arrival.item.stands",
+                initiativeImport.phase() == null ? say("status.OPERATING") : say("Phase." + initiativeImport.phase())));
+        initiativeImport.passed()
+                .forEach(it -> lines.add(say(
+                        "creation.arrival.item.passed",
+                        it.phase().number(),
+                        say("creation.milestone." + it.phase()),
+                        moments.day(it.day()),
+                        it.decidedBy())));
+        lines.add(say("creation.arrival.item.where"));
+        lines.add(say("creation.arrival.item.request"));
+        lines.addAll(questions.describe(included));
+        return String.join("\n", lines);
+    }
+
+    @Override
+    public List<String> lines(Locale language) {
+        return MessageLineTemplates.of(
+                texts,
+                language,
+                "creation.arrival.item.stands",
+                "creation.arrival.item.passed",
+                "creation.arrival.item.where",
+                "creation.arrival.item.request");
+    }
+
+    @Override
+    public List<String> prefixes(Locale language) {
+        return List.of(beginning(language));
+    }
+
+    private String beginning(Locale language) {
+        return texts.getMessage("creation.arrival.item.title", null, language) + " ";
+    }
+
+    private String say(String key, Object... args) {
+        return texts.getMessage(key, args, LocaleContextHolder.getLocale());
+    }
+}

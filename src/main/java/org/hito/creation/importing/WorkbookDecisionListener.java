@@ -1,0 +1,123 @@
+package org.hito.creation.importing;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import org.hito.annulment.batch.ImportAnnulment;
+import org.hito.annulment.batch.ImportBatches;
+import org.hito.audit.AuditStream;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
+import org.hito.council.item.ItemKind;
+import org.hito.council.item.SupersededDecisions;
+import org.hito.council.round.RoundClosed;
+import org.hito.council.rule.Outcome;
+import org.hito.initiative.Initiatives;
+import org.hito.initiative.Team;
+import org.hito.initiative.TeamRole;
+import org.hito.platform.Actor;
+import org.hito.platform.CurrentActor;
+import org.hito.workflow.task.Notices;
+import org.springframework.context.event.EventListener;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/** Applies the council's decision on the confirmation or the annulment of an imported workbook. */
+@Component
+class WorkbookDecisionListener {
+
+    static final String CONFIRMED = "initiative.past-confirmed";
+    static final String REFUSED = "initiative.past-refused";
+    static final String ANNULMENT_APPLIED = "initiative.past-annulment-applied";
+    static final String ANNULMENT_REFUSED = "initiative.past-annulment-refused";
+    static final String ANNULMENT_NOT_APPLIED = "initiative.past-annulment-not-applied";
+
+    private final ImportedWorkbooks imports;
+    private final ImportBatches batches;
+    private final ImportAnnulment annulment;
+    private final SupersededDecisions supersededDecisions;
+    private final Initiatives initiatives;
+    private final Team team;
+    private final Notices notices;
+    private final CurrentActor actor;
+    private final AuditLog auditLog;
+
+    WorkbookDecisionListener(
+            ImportedWorkbooks imports,
+            ImportBatches batches,
+            ImportAnnulment annulment,
+            SupersededDecisions supersededDecisions,
+            Initiatives initiatives,
+            Team team,
+            Notices notices,
+            CurrentActor actor,
+            AuditLog auditLog) {
+        this.imports = imports;
+        this.batches = batches;
+        this.annulment = annulment;
+        this.supersededDecisions = supersededDecisions;
+        this.initiatives = initiatives;
+        this.team = team;
+        this.notices = notices;
+        this.actor = actor;
+        this.auditLog = auditLog;
+    }
+
+    @EventListener
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void on(RoundClosed event) {
+        if (event.kind() != ItemKind.STRATEGIC || event.initiative() == null) {
+            return;
+        }
+        boolean approved = event.outcome() == Outcome.APPROVED || event.outcome() == Outcome.APPROVED_WITH_CONDITIONS;
+        UUID asked = imports.ofItem(event.item()).isEmpty() ? earlier(event.item()) : event.item();
+        for (ImportedWorkbook past : imports.ofItem(asked)) {
+            if (asked.equals(past.annulmentItem())) {
+                decideAnnulment(past, approved);
+            } else {
+                imports.update(
+                        past, approved ? InitiativeImport.Confirmation.CONFIRMED : InitiativeImport.Confirmation.REFUSED, event.item());
+                if (!past.summary().isEmpty()) {
+                    announce(past, approved ? CONFIRMED : REFUSED);
+                }
+            }
+        }
+    }
+
+    /** The chair may have put the same question to the vote again, which makes a new item. */
+    private UUID earlier(UUID item) {
+        SupersededDecisions.Link link = supersededDecisions.of(List.of(item)).earlier().get(item);
+        return link == null ? item : link.item();
+    }
+
+    /** The annulment is logged under the person who asked for it, who must still be allowed to annul each record. */
+    private void decideAnnulment(ImportedWorkbook past, boolean approved) {
+        imports.annulmentAsked(past.batch(), null, null, null);
+        UUID person = Objects.requireNonNull(past.annulmentAskedBy());
+        if (!approved) {
+            announce(past, ANNULMENT_REFUSED);
+        } else if (!team.holds(past.initiative(), person, TeamRole.DIRECTOR)) {
+            announce(past, ANNULMENT_NOT_APPLIED);
+        } else {
+            actor.as(Actor.person(person), () -> {
+                annulment.annul(
+                        batches.find(past.batch()).orElseThrow(), Objects.requireNonNull(past.annulmentGrounds()));
+                return true;
+            });
+            announce(past, ANNULMENT_APPLIED);
+        }
+    }
+
+    private void announce(ImportedWorkbook past, String event) {
+        UUID id = past.initiative();
+        auditLog.record(AuditEntry.of(AuditStream.initiative(id), event)
+                .with("batch", past.batch().toString()));
+        notices.put(
+                List.of(Notices.key(TeamRole.DIRECTOR.modelName(), id)),
+                event,
+                Map.of("name", initiatives.get(id).name(), "path", "/initiatives/" + id + "/arrival"),
+                id);
+    }
+}

@@ -1,0 +1,155 @@
+package org.hito.creation.milestone;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.hito.audit.AuditStream;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
+import org.hito.council.round.Remark;
+import org.hito.council.round.RoundAdjourned;
+import org.hito.council.round.RoundClosed;
+import org.hito.council.round.RoundResumed;
+import org.hito.council.round.RoundsOfInitiative;
+import org.hito.council.rule.Outcome;
+import org.hito.creation.dossier.FrozenDossiers;
+import org.hito.creation.phase.LifecycleTransition;
+import org.hito.creation.phase.PhaseEndRecorder;
+import org.hito.creation.phase.Remarks;
+import org.hito.creation.phase.Reopening;
+import org.hito.creation.phase.Reopenings;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.InitiativeFormalised;
+import org.hito.initiative.InitiativeStatus;
+import org.hito.initiative.InitiativeWithdrawn;
+import org.hito.initiative.Initiatives;
+import org.hito.initiative.MilestoneStatus;
+import org.hito.initiative.Phase;
+import org.springframework.context.event.EventListener;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/**
+ * Applies the council's decision on a submitted dossier to its initiative, in the transaction of the decision. Ignores
+ * matters without a dossier.
+ */
+@Component
+public class MilestoneDecisionListener {
+
+    private final Initiatives initiatives;
+    private final FrozenDossiers frozen;
+    private final RoundsOfInitiative rounds;
+    private final Remarks remarks;
+    private final PhaseEndRecorder ends;
+    private final Reopenings reopenings;
+    private final LifecycleTransition turn;
+    private final AuditLog auditLog;
+
+    MilestoneDecisionListener(
+            Initiatives initiatives,
+            FrozenDossiers frozen,
+            RoundsOfInitiative rounds,
+            Remarks remarks,
+            PhaseEndRecorder ends,
+            Reopenings reopenings,
+            LifecycleTransition turn,
+            AuditLog auditLog) {
+        this.initiatives = initiatives;
+        this.frozen = frozen;
+        this.rounds = rounds;
+        this.remarks = remarks;
+        this.ends = ends;
+        this.reopenings = reopenings;
+        this.turn = turn;
+        this.auditLog = auditLog;
+    }
+
+    @EventListener
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void on(RoundClosed event) {
+        frozen.ofItem(event.item()).ifPresent(it -> decided(it.initiative(), it.phase(), event));
+    }
+
+    private void decided(UUID initiative, Phase phase, RoundClosed event) {
+        MilestoneStatus outcome = status(event.outcome());
+        if (outcome == MilestoneStatus.REJECTED) {
+            rounds.lockOpen(initiative);
+        }
+        Initiative decided = initiatives.change(initiative, it -> {
+            it.decided(phase, outcome, event.at());
+            return it;
+        });
+        int round = decided.milestone(phase).round();
+        if (outcome == MilestoneStatus.RETURNED) {
+            remarks.save(initiative, phase, round, numbered(event.remarks()));
+        }
+        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "initiative.milestone-decided")
+                .with("milestone", phase.milestone())
+                .with("round", round)
+                .with("outcome", outcome.name())
+                .with("decidedAt", event.at().toString())
+                .with("remarks", remarks.fingerprint(initiative, phase, round))
+                .with("item", event.item().toString()));
+        Optional<Reopening> reopening = reopenings.ofItem(event.item());
+        if (reopening.isPresent()) {
+            decidedAgain(decided, outcome, reopening.get(), event);
+            return;
+        }
+        if (outcome != MilestoneStatus.RETURNED) {
+            ends.left(initiative, phase);
+        }
+        if (outcome == MilestoneStatus.REJECTED) {
+            ends.closed(initiative);
+        }
+        if (phase == Phase.STRUCTURING && outcome.approved()) {
+            turn.announce(new InitiativeFormalised(initiative));
+        }
+    }
+
+    /** The vote on a reopened milestone ends no phase, but a rejection ends all running work. */
+    private void decidedAgain(Initiative initiative, MilestoneStatus outcome, Reopening reopening, RoundClosed event) {
+        if (outcome == MilestoneStatus.RETURNED) {
+            return;
+        }
+        reopenings.ended(reopening.condition(), event.at());
+        if (initiative.status() == InitiativeStatus.CLOSED) {
+            ends.closed(initiative.id());
+            turn.announce(new InitiativeWithdrawn(initiative.id()));
+            turn.move(initiative.id(), "initiative.withdrawn");
+        }
+    }
+
+    @EventListener
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void on(RoundAdjourned event) {
+        adjourned(event.item(), true);
+    }
+
+    @EventListener
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void on(RoundResumed event) {
+        adjourned(event.item(), false);
+    }
+
+    private void adjourned(UUID item, boolean held) {
+        frozen.ofItem(item)
+                .ifPresent(asked -> initiatives.change(asked.initiative(), it -> {
+                    it.adjourned(asked.phase(), held);
+                    return it;
+                }));
+    }
+
+    private static List<Remarks.Numbered> numbered(List<Remark> remarks) {
+        List<Remarks.Numbered> numbered = new ArrayList<>();
+        for (Remark remark : remarks) {
+            numbered.add(new Remarks.Numbered(numbered.size() + 1, remark.institution(), remark.grounds()));
+        }
+        return numbered;
+    }
+
+    private static MilestoneStatus status(Outcome outcome) {
+        return MilestoneStatus.valueOf(outcome.name());
+    }
+}

@@ -1,0 +1,45 @@
+package org.hito.creation.phase;
+
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Function;
+import org.hito.council.round.RoundsOfInitiative;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.Initiatives;
+import org.hito.workflow.engine.Processes;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.stereotype.Component;
+
+/** The steps that all changes of an initiative's status share: locking in the right order, and notifying modules and the process. */
+@Component
+public class LifecycleTransition {
+
+    private final RoundsOfInitiative rounds;
+    private final Initiatives initiatives;
+    private final Processes processes;
+    private final ApplicationEventPublisher events;
+
+    LifecycleTransition(
+            RoundsOfInitiative rounds, Initiatives initiatives, Processes processes, ApplicationEventPublisher events) {
+        this.rounds = rounds;
+        this.initiatives = initiatives;
+        this.processes = processes;
+        this.events = events;
+    }
+
+    /** Locks the initiative's open rounds and then changes it; this lock order applies everywhere. */
+    public <T> T change(UUID initiative, Function<Initiative, T> change) {
+        rounds.lockOpen(initiative);
+        return initiatives.change(initiative, change);
+    }
+
+    /** Publishes an event to the other modules. */
+    public void announce(Object event) {
+        events.publishEvent(event);
+    }
+
+    /** Sends a message to the lifecycle process; call it last. */
+    public void move(UUID initiative, String message) {
+        processes.tell(message, PhaseModels.LIFECYCLE, initiative.toString(), Map.of());
+    }
+}

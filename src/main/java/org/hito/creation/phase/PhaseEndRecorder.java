@@ -1,0 +1,42 @@
+package org.hito.creation.phase;
+
+import java.util.Map;
+import java.util.UUID;
+import org.hito.audit.AuditStream;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
+import org.hito.initiative.InitiativeClosed;
+import org.hito.initiative.Initiatives;
+import org.hito.initiative.Phase;
+import org.hito.workflow.task.Notices;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.stereotype.Component;
+
+/** Records in the audit log that a phase or the whole initiative has ended. The cause is in the preceding entry. */
+@Component
+public class PhaseEndRecorder {
+
+    private final Initiatives initiatives;
+    private final Notices notices;
+    private final AuditLog auditLog;
+    private final ApplicationEventPublisher events;
+
+    PhaseEndRecorder(Initiatives initiatives, Notices notices, AuditLog auditLog, ApplicationEventPublisher events) {
+        this.initiatives = initiatives;
+        this.notices = notices;
+        this.auditLog = auditLog;
+        this.events = events;
+    }
+
+    public void left(UUID initiative, Phase phase) {
+        notices.withdraw(NotifyDelay.EVENT, initiative, Map.of("milestone", phase.milestone()));
+        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "initiative.phase-left")
+                .with("phase", phase.name()));
+    }
+
+    public void closed(UUID initiative) {
+        auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "initiative.closed")
+                .with("closedAt", String.valueOf(initiatives.get(initiative).closedAt())));
+        events.publishEvent(new InitiativeClosed(initiative));
+    }
+}

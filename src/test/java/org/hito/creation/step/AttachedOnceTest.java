@@ -1,0 +1,94 @@
+package org.hito.creation.step;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.function.Consumer;
+import org.hito.creation.phase.CreationScene;
+import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.form.FieldError;
+import org.hito.form.FormInvalid;
+import org.hito.testing.Answer;
+import org.hito.testing.As;
+import org.hito.testing.HitoTest;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.test.web.servlet.MockMvc;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Checks that the study behind a hypothesis is attached only once, and that its data are not dated in the future. */
+@HitoTest
+class AttachedOnceTest {
+
+    @Autowired
+    CreationScene scene;
+
+    @Autowired
+    MockMvc mvc;
+
+    @Autowired
+    As as;
+
+    private Stage stage;
+
+    @BeforeEach
+    void aHypothesisIsToBeFormulated() {
+        stage = scene.registered();
+        scene.workUntil(stage, "formulate-hypothesis");
+    }
+
+    @Test
+    void aStudyThatStandsWithItsAnalysisIsTheEvidenceAndCanBeChosenInTheNextStep() {
+        String study = scene.upload(stage);
+        scene.work(stage, data -> {
+            data.remove("evidence");
+            analysis(data).putArray("document").add(study);
+        });
+        scene.workUntil(stage, "assess-environment");
+        String task = scene.open(stage).get(0).id();
+
+        String page = Answer.of(mvc, 200, get("/tasks/" + task).with(as.visitor(stage.director())));
+
+        assertThat(List.of("businessCapacity", "institutionalCapacity", "politicalWill", "marketDynamics"))
+                .isNotEmpty()
+                .allSatisfy(it -> assertThat(page)
+                        .contains("<input type=\"checkbox\" class=\"form-check-input\" name=\"" + it
+                                + "Evidence\" value=\"" + study));
+    }
+
+    @Test
+    void withoutAnyFileTheEvidenceIsAskedFor() {
+        assertThat(refused(data -> {
+                    data.remove("evidence");
+                    data.path("analyses").forEach(it -> ((ObjectNode) it).remove("document"));
+                }))
+                .isEqualTo("evidence required");
+    }
+
+    @Test
+    void dataOfADayThatHasNotComeAreRefusedAndThoseOfTodayTaken() {
+        LocalDate today = LocalDate.now(ZoneOffset.UTC);
+
+        assertThat(refused(data ->
+                        analysis(data).put("published", today.plusDays(2).toString())))
+                .isEqualTo("analyses[0].published max");
+        assertThat(scene.work(stage, data -> analysis(data).put("published", today.toString())))
+                .isEqualTo("formulate-hypothesis");
+    }
+
+    private static ObjectNode analysis(ObjectNode data) {
+        return (ObjectNode) data.path("analyses").get(0);
+    }
+
+    private String refused(Consumer<ObjectNode> change) {
+        FieldError error = catchThrowableOfType(FormInvalid.class, () -> scene.work(stage, change))
+                .fieldErrors()
+                .get(0);
+        return error.field() + " " + error.code();
+    }
+}
