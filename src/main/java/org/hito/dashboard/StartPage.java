@@ -66,10 +66,10 @@ public class StartPage {
     public record Group(UUID id, String theme, List<String> projects) {}
 
     /** What an auditor sees first. */
-    public record AuditDesk(List<Round> decisions, List<InitiativeHistory.Told> entries) {}
+    public record AuditorSection(List<Round> decisions, List<InitiativeHistory.Told> entries) {}
 
     /** @param trailOpen the application could change the audit log, because both database roles are the same */
-    public record AdminDesk(boolean trailOpen) {}
+    public record AdminSection(boolean trailOpen) {}
 
     /**
      * The sections of the page; a null section does not apply to the user.
@@ -80,7 +80,7 @@ public class StartPage {
      * @param decided recent council decisions on these initiatives
      * @param initiatives all that the user sees, unless there are {@code moreInitiatives}
      */
-    public record Desk(
+    public record Content(
             PersonView person,
             List<PendingItem> pending,
             List<Notices.Notice> notices,
@@ -91,8 +91,8 @@ public class StartPage {
             boolean moreInitiatives,
             @Nullable List<Vote> votes,
             PageOf<Group> groups,
-            @Nullable AuditDesk audit,
-            @Nullable AdminDesk admin) {
+            @Nullable AuditorSection audit,
+            @Nullable AdminSection admin) {
 
         /** Whether only votes or reminders are pending, in which case the empty task list is hidden. */
         public boolean hasOtherWorkOnly() {
@@ -151,14 +151,14 @@ public class StartPage {
         this.team = team;
     }
 
-    public Desk desk() {
+    public Content content() {
         PersonView person = people.current();
         boolean audits = person.has(Role.AUDITOR);
         List<Vote> votes = votes(person);
         List<InitiativeList.Row> seen = initiatives.first(RATED_INITIATIVES + 1);
         boolean more = seen.size() > RATED_INITIATIVES;
         List<InitiativeList.Row> mine = more ? initiatives.latestOfMine(RATED_INITIATIVES) : own(seen, person);
-        return new Desk(
+        return new Content(
                 person,
                 work.mostUrgent(LINES, task -> votes != null && BALLOTS.contains(task.definition())),
                 notices.mine(TASKS),
@@ -175,7 +175,7 @@ public class StartPage {
                 votes,
                 groups(),
                 audits ? audit() : null,
-                person.has(Role.ADMINISTRATOR) || audits ? new AdminDesk(trailOpen()) : null);
+                person.has(Role.ADMINISTRATOR) || audits ? new AdminSection(auditLogWritable()) : null);
     }
 
     private List<InitiativeList.Row> own(List<InitiativeList.Row> rows, PersonView person) {
@@ -211,14 +211,14 @@ public class StartPage {
         });
     }
 
-    private AuditDesk audit() {
-        return new AuditDesk(
+    private AuditorSection audit() {
+        return new AuditorSection(
                 rounds.page(new RoundList.Filter(null, null, RoundStatus.CLOSED), null, TASKS)
                         .items(),
                 sentences.told(history.newest(ENTRIES)));
     }
 
-    private boolean trailOpen() {
+    private boolean auditLogWritable() {
         return jdbc.sql("SELECT has_table_privilege('audit_entry', 'UPDATE')")
                 .query(Boolean.class)
                 .single();

@@ -35,12 +35,12 @@ public class CalendarFeed {
     /** The duration given to a deadline. Calendar apps do not show entries of zero length. */
     private static final Duration SEEN = Duration.ofMinutes(15);
 
-    private final DaysAhead days;
+    private final CalendarItems days;
     private final CommunityCalendar calendar;
     private final Clock clock;
     private final CommunityProfile community;
 
-    CalendarFeed(DaysAhead days, CommunityCalendar calendar, Clock clock, CommunityProfile community) {
+    CalendarFeed(CalendarItems days, CommunityCalendar calendar, Clock clock, CommunityProfile community) {
         this.days = days;
         this.calendar = calendar;
         this.clock = clock;
@@ -50,7 +50,7 @@ public class CalendarFeed {
     /** @param root the base URL for links, without a trailing slash */
     public String file(String root) {
         LocalDate today = calendar.today();
-        List<Dated> all = days.between(today.minusDays(DAYS_BACK), today.plusMonths(MONTHS_AHEAD));
+        List<CalendarItem> all = days.between(today.minusDays(DAYS_BACK), today.plusMonths(MONTHS_AHEAD));
         Calendar file = new Calendar();
         file.add(new ProdId("-//Hito//calendar//ES"));
         file.add(ImmutableVersion.VERSION_2_0);
@@ -67,7 +67,7 @@ public class CalendarFeed {
         return text.toString();
     }
 
-    private VEvent event(Dated it, String root) {
+    private VEvent event(CalendarItem it, String root) {
         VEvent event = new VEvent(false);
         event.add(new Uid(it.id() + "@hito"));
         event.add(new DtStamp(clock.instant()));
@@ -80,7 +80,7 @@ public class CalendarFeed {
             event.add(new DtStart<>(it.at()));
             event.add(new DtEnd<>(it.until()));
         }
-        event.add(new Summary(days.said(it)));
+        event.add(new Summary(days.summary(it)));
         event.add(new Url(URI.create(root + it.path())));
         if (it.until() == null) {
             event.add(ImmutableTransp.TRANSPARENT);

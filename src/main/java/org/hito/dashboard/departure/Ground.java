@@ -25,7 +25,7 @@ import org.hito.project.register.Project;
  */
 record Ground(
         Initiative initiative,
-        Spellings spellings,
+        InstitutionNameMatcher spellings,
         Map<Body, List<Seat>> seats,
         List<Contribution> expected,
         List<Project> projects,

@@ -7,7 +7,7 @@ import org.hito.council.round.RollSeat;
 import org.hito.council.round.Round;
 import org.hito.council.round.VotesLeft;
 import org.hito.council.rule.Tally;
-import org.hito.dashboard.departure.Drill.VoteAtRisk;
+import org.hito.dashboard.departure.DepartureImpact.VoteAtRisk;
 import org.springframework.stereotype.Component;
 
 /** Finds the open votes that would lose a voter through the departure, in addition to the seats that already cannot vote. */

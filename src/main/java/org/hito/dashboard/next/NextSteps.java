@@ -63,7 +63,7 @@ public class NextSteps {
     private final People people;
     private final TaskNames names;
     private final TaskThings things;
-    private final Charges charges;
+    private final Escalations escalations;
     private final CommunityCalendar calendar;
     private final OpenStepLabels labels;
 
@@ -75,7 +75,7 @@ public class NextSteps {
             People people,
             TaskNames names,
             TaskThings things,
-            Charges charges,
+            Escalations escalations,
             CommunityCalendar calendar,
             OpenStepLabels labels) {
         this.rounds = rounds;
@@ -85,7 +85,7 @@ public class NextSteps {
         this.people = people;
         this.names = names;
         this.things = things;
-        this.charges = charges;
+        this.escalations = escalations;
         this.calendar = calendar;
         this.labels = labels;
     }
@@ -94,14 +94,14 @@ public class NextSteps {
     public List<NextStep> of(UUID initiative, List<Round> rounds) {
         return Stream.concat(
                         of(initiative, rounds, row -> true, Thing::saidInInitiative).stream(),
-                        left(initiative, it -> true).stream())
+                        stepsWithoutTask(initiative, it -> true).stream())
                 .toList();
     }
 
     /** Returns the open items that have no task, with the people responsible. */
-    private List<NextStep> left(UUID initiative, Predicate<OpenWithoutTask.Left> asked) {
+    private List<NextStep> stepsWithoutTask(UUID initiative, Predicate<OpenItemFinder.OpenItem> asked) {
         UUID reader = people.current().id();
-        return charges.in(initiative).stream()
+        return escalations.in(initiative).stream()
                 .filter(it -> asked.test(it.left()))
                 .map(it -> new NextStep(
                         labels.step(it.left()),
@@ -114,7 +114,7 @@ public class NextSteps {
                         1,
                         it.left().since(),
                         it.until() == null ? null : calendar.endOf(it.until()),
-                        it.people().isEmpty() ? null : LeftOpen.path(it.left()),
+                        it.people().isEmpty() ? null : EscalationPendingActions.path(it.left()),
                         it.people().contains(reader),
                         null))
                 .toList();
@@ -129,9 +129,9 @@ public class NextSteps {
                 row -> project.equals(row.project()),
                 Thing::saidInProject);
         return steps.isEmpty()
-                ? left(
+                ? stepsWithoutTask(
                         initiative,
-                        it -> it.kind() == OpenWithoutTask.Kind.EXTERNAL
+                        it -> it.kind() == OpenItemFinder.Kind.EXTERNAL
                                 && it.id().equals(project))
                 : steps;
     }

@@ -1,7 +1,7 @@
 package org.hito.dashboard.next;
 
 import java.util.List;
-import org.hito.dashboard.next.OpenWithoutTask.Left;
+import org.hito.dashboard.next.OpenItemFinder.OpenItem;
 import org.hito.workflow.engine.Models;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -19,15 +19,15 @@ public class OpenStepLabels {
         this.messages = messages;
     }
 
-    public String step(Left left) {
-        return left.definition() == null || left.element() == null
-                ? text("portfolio.left.step." + left.kind())
-                : models.labelIn(left.definition(), left.element(), LocaleContextHolder.getLocale());
+    public String step(OpenItem openItem) {
+        return openItem.definition() == null || openItem.element() == null
+                ? text("portfolio.left.step." + openItem.kind())
+                : models.labelIn(openItem.definition(), openItem.element(), LocaleContextHolder.getLocale());
     }
 
     /** What is shown in place of people. Empty unless the step waits for an external system. */
-    public List<String> systems(Left left) {
-        return left.kind() == OpenWithoutTask.Kind.EXTERNAL ? List.of(text("external-task.worker")) : List.of();
+    public List<String> systems(OpenItem openItem) {
+        return openItem.kind() == OpenItemFinder.Kind.EXTERNAL ? List.of(text("external-task.worker")) : List.of();
     }
 
     private String text(String key) {

@@ -2,7 +2,7 @@ package org.hito.dashboard.report;
 
 import java.util.List;
 import org.hito.council.decision.Decision;
-import org.hito.dashboard.timeline.Cockpit;
+import org.hito.dashboard.timeline.Timeline;
 import org.hito.dashboard.report.PendingDecisions.PendingDecision;
 import org.hito.operation.year.RunningYear;
 import org.hito.organisation.register.RegisteredActor;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param changed whether one of its records is known to differ from the audit log
  */
 public record Chapter(
-        Cockpit.Line line,
+        Timeline.Line line,
         YearFunds funds,
         List<PendingDecision> pending,
         List<Decision> decisions,

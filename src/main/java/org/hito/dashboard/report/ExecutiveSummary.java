@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.dashboard.timeline.Cockpit;
+import org.hito.dashboard.timeline.Timeline;
 import org.hito.dashboard.report.PendingDecisions.PendingDecision;
 import org.hito.dashboard.status.Health.Money;
 import org.hito.dashboard.status.Level;
@@ -22,11 +22,11 @@ import org.hito.finance.totals.BudgetLineTotal;
  * @param funds the money of that year, for each line's initiative
  */
 public record ExecutiveSummary(
-        List<Cockpit.Line> lines, List<PendingDecision> pending, int year, Map<UUID, YearFunds> funds) {
+        List<Timeline.Line> lines, List<PendingDecision> pending, int year, Map<UUID, YearFunds> funds) {
 
-    static final Comparator<Cockpit.Line> WORST_FIRST = Comparator.comparing(
-                    (Cockpit.Line it) -> it.health().overall())
-            .thenComparingInt(Cockpit.Line::lateBy)
+    static final Comparator<Timeline.Line> WORST_FIRST = Comparator.comparing(
+                    (Timeline.Line it) -> it.health().overall())
+            .thenComparingInt(Timeline.Line::lateBy)
             .reversed()
             .thenComparing(it -> it.initiative().name());
 
@@ -72,14 +72,14 @@ public record ExecutiveSummary(
 
     public String initiativeOf(PendingDecision decision) {
         return lines.stream()
-                .map(Cockpit.Line::initiative)
+                .map(Timeline.Line::initiative)
                 .filter(it -> it.id().equals(decision.initiative()))
                 .findFirst()
                 .orElseThrow()
                 .name();
     }
 
-    YearFunds fundsOf(Cockpit.Line line) {
+    YearFunds fundsOf(Timeline.Line line) {
         return Objects.requireNonNull(funds.get(line.initiative().id()));
     }
 

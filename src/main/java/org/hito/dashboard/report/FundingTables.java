@@ -7,7 +7,7 @@ import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import org.hito.dashboard.timeline.Cockpit;
+import org.hito.dashboard.timeline.Timeline;
 import org.hito.dashboard.status.Health.Money;
 import org.springframework.stereotype.Component;
 
@@ -34,7 +34,7 @@ public class FundingTables {
 
     private ReportTable coverage(ExecutiveSummary summary, Money total) {
         List<List<Object>> rows = new ArrayList<>();
-        for (Cockpit.Line line : summary.lines()) {
+        for (Timeline.Line line : summary.lines()) {
             summary.fundsOf(line).money().stream()
                     .filter(it -> hasBudget(it) && it.currency().equals(total.currency()))
                     .forEach(it -> rows.add(coverageRow(line.initiative().name(), it)));

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.council.item.ItemTitles;
 import org.hito.council.round.UndecidedItems;
-import org.hito.dashboard.timeline.Cockpit;
+import org.hito.dashboard.timeline.Timeline;
 import org.hito.initiative.InitiativeList;
 import org.hito.platform.CommunityCalendar;
 import org.hito.project.register.ProjectList;
@@ -64,9 +64,9 @@ public class PendingDecisions {
     }
 
     /** Returns those that the current user may see: council matters first, then by due date. */
-    List<PendingDecision> of(List<Cockpit.Line> lines) {
+    List<PendingDecision> of(List<Timeline.Line> lines) {
         List<UUID> active = lines.stream()
-                .map(Cockpit.Line::initiative)
+                .map(Timeline.Line::initiative)
                 .filter(it -> it.status().atWork())
                 .map(InitiativeList.Row::id)
                 .toList();

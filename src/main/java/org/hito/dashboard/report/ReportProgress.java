@@ -20,14 +20,14 @@ public class ReportProgress {
     }
 
     public void begin() {
-        tell(0);
+        update(0);
     }
 
     public void end() {
-        tell(DONE);
+        update(DONE);
     }
 
-    void tell(int percent) {
+    void update(int percent) {
         percents.put(people.current().id(), percent);
     }
 

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import org.hito.council.item.ItemTitles;
-import org.hito.dashboard.PlanMoved;
-import org.hito.dashboard.timeline.Cockpit;
-import org.hito.dashboard.timeline.Stations.Station;
-import org.hito.dashboard.timeline.Stations.Why;
+import org.hito.dashboard.MilestoneSlippage;
+import org.hito.dashboard.timeline.Timeline;
+import org.hito.dashboard.timeline.MilestoneForecaster.MilestoneForecast;
+import org.hito.dashboard.timeline.MilestoneForecaster.ForecastBasis;
 import org.hito.dashboard.status.Health;
 import org.hito.finance.totals.BudgetLineTotal;
 import org.hito.initiative.InitiativeList;
@@ -36,26 +36,26 @@ class ReportRows {
     static final String BLANK = "";
 
     private final ReportText text;
-    private final PlanMoved planMoved;
+    private final MilestoneSlippage milestoneSlippage;
     private final ItemTitles titles;
     private final CommunityCalendar calendar;
     private final SettledThings settled;
 
     ReportRows(
             ReportText text,
-            PlanMoved planMoved,
+            MilestoneSlippage milestoneSlippage,
             ItemTitles titles,
             CommunityCalendar calendar,
             SettledThings settled) {
         this.text = text;
-        this.planMoved = planMoved;
+        this.milestoneSlippage = milestoneSlippage;
         this.titles = titles;
         this.calendar = calendar;
         this.settled = settled;
     }
 
     List<List<Object>> of(ReportSection section, Chapter chapter) {
-        Cockpit.Line line = chapter.line();
+        Timeline.Line line = chapter.line();
         return switch (section) {
             case INITIATIVES -> List.of(initiative(line));
             case MILESTONES -> rows(line.stations(), it -> milestone(line, it));
@@ -112,15 +112,15 @@ class ReportRows {
                 line.projects());
     }
 
-    private List<Object> initiative(Cockpit.Line line) {
+    private List<Object> initiative(Timeline.Line line) {
         InitiativeList.Row initiative = line.initiative();
         List<Object> cells = new ArrayList<>(row(initiative.reference(), text.stage(initiative)));
         Phase phase = initiative.phase();
         if (phase == null) {
             cells.addAll(row(null, null, null, null, null, null));
         } else {
-            Station next = line.stations().get(phase.ordinal());
-            Move move = planMoved.of(initiative, phase);
+            MilestoneForecast next = line.stations().get(phase.ordinal());
+            Move move = milestoneSlippage.of(initiative, phase);
             cells.addAll(row(
                     phase, next.milestone().planned(), expected(next), line.lateBy(), move.from(), move.workingDays()));
         }
@@ -128,28 +128,28 @@ class ReportRows {
         return cells;
     }
 
-    private List<Object> milestone(Cockpit.Line line, Station station) {
-        Phase phase = station.milestone().phase();
-        if (station.milestone().broughtIn()) {
-            return row(phase, null, null, station.reached(), null, null, text.get("platform.phase.elsewhere"));
+    private List<Object> milestone(Timeline.Line line, MilestoneForecast milestoneForecast) {
+        Phase phase = milestoneForecast.milestone().phase();
+        if (milestoneForecast.milestone().broughtIn()) {
+            return row(phase, null, null, milestoneForecast.reached(), null, null, text.get("platform.phase.elsewhere"));
         }
-        Move move = planMoved.of(line.initiative(), phase);
+        Move move = milestoneSlippage.of(line.initiative(), phase);
         return row(
                 phase,
-                station.milestone().planned(),
-                expected(station),
-                station.reached(),
+                milestoneForecast.milestone().planned(),
+                expected(milestoneForecast),
+                milestoneForecast.reached(),
                 move.from(),
                 move.workingDays(),
                 null);
     }
 
     /** A date, or the reason why there is none. */
-    private @Nullable Object expected(Station station) {
-        if (station.expected() != null || station.why() == null) {
-            return station.expected();
+    private @Nullable Object expected(MilestoneForecast milestoneForecast) {
+        if (milestoneForecast.expected() != null || milestoneForecast.why() == null) {
+            return milestoneForecast.expected();
         }
-        return text.get(station.why() == Why.NO_SESSION ? "report.no-session" : "report.no-date");
+        return text.get(milestoneForecast.why() == ForecastBasis.NO_SESSION ? "report.no-session" : "report.no-date");
     }
 
     private List<Object> rating(Health.Rating rating) {
@@ -188,7 +188,7 @@ class ReportRows {
                 text.get("status." + read.reading()));
     }
 
-    private List<Object> project(Cockpit.Line line, ProjectSummary project) {
+    private List<Object> project(Timeline.Line line, ProjectSummary project) {
         String settlement = line.initiative().status().open() ? null : settled.told(project.initiative(), project.id());
         return row(
                 project.name(),

@@ -53,9 +53,9 @@ public class GlobalSearch {
      * @param found the initiatives, participants and decisions that match without a correction; they are in the groups too
      * @param corrected the search that produced the groups, if nothing matched the typed one
      */
-    public record Results(Finder.Found found, List<Group> groups, @Nullable String corrected) {}
+    public record Results(NameSearch.Found found, List<Group> groups, @Nullable String corrected) {}
 
-    private final Finder finder;
+    private final NameSearch nameSearch;
     private final RecordSearch records;
     private final TaskSearch tasks;
     private final PageSearch pages;
@@ -63,13 +63,13 @@ public class GlobalSearch {
     private final CommunityCalendar calendar;
 
     GlobalSearch(
-            Finder finder,
+            NameSearch nameSearch,
             RecordSearch records,
             TaskSearch tasks,
             PageSearch pages,
             ItemTitles titles,
             CommunityCalendar calendar) {
-        this.finder = finder;
+        this.nameSearch = nameSearch;
         this.records = records;
         this.tasks = tasks;
         this.pages = pages;
@@ -101,14 +101,14 @@ public class GlobalSearch {
         return spelling.correct(Stream.of(records.similarTexts(spelling, only, SAMPLES), tasks.names(), pages.labels())
                         .flatMap(Function.identity()))
                 .or(() -> spelling.correct(spelling.halves().stream()
-                        .flatMap(half -> hits(finder.find(half, SAMPLES)))
+                        .flatMap(half -> hits(nameSearch.find(half, SAMPLES)))
                         .map(SearchHit::title)));
     }
 
     private Results asTyped(String text, String only, int limit) {
         SearchTerms terms = SearchTerms.of(text);
-        Finder.Found found =
-                only.isEmpty() || FINDER_TYPES.contains(only) ? finder.find(text, limit) : Finder.Found.NOTHING;
+        NameSearch.Found found =
+                only.isEmpty() || FINDER_TYPES.contains(only) ? nameSearch.find(text, limit) : NameSearch.Found.NOTHING;
         Map<String, List<SearchHit>> byType = Stream.of(
                         hits(found), records.find(text, only, limit).stream(), tasks.find(terms), pages.find(terms))
                 .flatMap(Function.identity())
@@ -124,7 +124,7 @@ public class GlobalSearch {
                 null);
     }
 
-    private Stream<SearchHit> hits(Finder.Found found) {
+    private Stream<SearchHit> hits(NameSearch.Found found) {
         return Stream.of(
                         found.initiatives().stream().map(GlobalSearch::initiative),
                         found.actors().stream().map(GlobalSearch::actor),
@@ -142,7 +142,7 @@ public class GlobalSearch {
         return new SearchHit("initiative", it.id(), it.name(), url, it.id(), null, it.reference(), null, status);
     }
 
-    private static SearchHit actor(Finder.FoundActor it) {
+    private static SearchHit actor(NameSearch.FoundParticipant it) {
         Initiative of = it.initiative();
         String url = "/initiatives/" + of.id() + "/actors";
         return new SearchHit("actor", it.id(), it.name(), url, of.id(), of.name(), null, null, null);

@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.UUID;
 import org.hito.council.round.StalledVotes;
 import org.hito.council.round.StalledVotes.StalledVote;
-import org.hito.dashboard.next.Charges;
+import org.hito.dashboard.next.Escalations;
 import org.hito.dashboard.status.StatusFacts.Vote;
 import org.hito.finance.totals.FundingSummaries;
 import org.hito.finance.totals.FundingSummary;
@@ -37,7 +37,7 @@ class StatusFactsLoader {
     private final InboxTasks tasks;
     private final CommunityCalendar calendar;
     private final StalledVotes votes;
-    private final Charges charges;
+    private final Escalations escalations;
     private final DateMoves moves;
 
     StatusFactsLoader(
@@ -48,7 +48,7 @@ class StatusFactsLoader {
             InboxTasks tasks,
             CommunityCalendar calendar,
             StalledVotes votes,
-            Charges charges,
+            Escalations escalations,
             DateMoves moves) {
         this.years = years;
         this.indicators = indicators;
@@ -57,7 +57,7 @@ class StatusFactsLoader {
         this.tasks = tasks;
         this.calendar = calendar;
         this.votes = votes;
-        this.charges = charges;
+        this.escalations = escalations;
         this.moves = moves;
     }
 
@@ -98,7 +98,7 @@ class StatusFactsLoader {
     }
 
     private Vote vote(StalledVote matter) {
-        Instant from = matter.lapses() > 0 ? matter.since() : charges.deadline(matter.since());
+        Instant from = matter.lapses() > 0 ? matter.since() : escalations.deadline(matter.since());
         return new Vote(matter, calendar.dayOf(from));
     }
 }

@@ -45,27 +45,27 @@ class HomePage {
 
     @GetMapping("/")
     String home(Model model) {
-        StartPage.Desk desk = start.desk();
-        model.addAttribute("desk", desk);
-        model.addAttribute("directs", desk.person().has(Role.DIRECTOR));
-        model.addAttribute("administers", desk.person().has(Role.ADMINISTRATOR));
-        model.addAttribute("steps", desk.person().has(Role.ADMINISTRATOR) ? steps.standing() : List.of());
-        HomeSummary summary = summary(desk.initiatives());
+        StartPage.Content content = start.content();
+        model.addAttribute("desk", content);
+        model.addAttribute("directs", content.person().has(Role.DIRECTOR));
+        model.addAttribute("administers", content.person().has(Role.ADMINISTRATOR));
+        model.addAttribute("steps", content.person().has(Role.ADMINISTRATOR) ? steps.standing() : List.of());
+        HomeSummary summary = summary(content.initiatives());
         model.addAttribute("summary", summary);
         // An auditor does not act on alerts, so the audit tools follow the summary directly.
-        boolean audits = desk.audit() != null;
+        boolean audits = content.audit() != null;
         model.addAttribute("attention", audits ? List.of() : summary.attention());
         model.addAttribute("withoutAlerts", audits ? List.of() : summary.withoutAlerts());
-        model.addAttribute("whomToAsk", isUnassigned(desk) ? help.whomToAsk() : null);
+        model.addAttribute("whomToAsk", isUnassigned(content) ? help.whomToAsk() : null);
         model.addAttribute(
                 "notices",
-                desk.notices().stream()
-                        .filter(it -> !saidAbove(it, summary.lines()))
+                content.notices().stream()
+                        .filter(it -> !isShownInSummary(it, summary.lines()))
                         .toList());
-        if (desk.audit() != null) {
+        if (content.audit() != null) {
             model.addAttribute(
                     "entries",
-                    desk.audit().entries().stream()
+                    content.audit().entries().stream()
                             .map(it -> HistoryLine.of(
                                     it,
                                     AuditPages.path(
@@ -76,13 +76,13 @@ class HomePage {
     }
 
     /** Whether the user has no initiative, council or group yet, and no role with a start page of its own. */
-    private static boolean isUnassigned(StartPage.Desk desk) {
-        return desk.admin() == null
-                && !desk.person().has(Role.DIRECTOR)
-                && desk.initiatives().isEmpty()
-                && desk.votes() == null
-                && desk.groups().items().isEmpty()
-                && desk.pending().isEmpty();
+    private static boolean isUnassigned(StartPage.Content content) {
+        return content.admin() == null
+                && !content.person().has(Role.DIRECTOR)
+                && content.initiatives().isEmpty()
+                && content.votes() == null
+                && content.groups().items().isEmpty()
+                && content.pending().isEmpty();
     }
 
     /** The totals leave out trials, as the report does. */
@@ -95,7 +95,7 @@ class HomePage {
     }
 
     /** The delay of an initiative is shown with its status; the notification stays in the task list. */
-    private static boolean saidAbove(Notices.Notice notice, List<InitiativeRows.Line> shown) {
+    private static boolean isShownInSummary(Notices.Notice notice, List<InitiativeRows.Line> shown) {
         return notice.event().equals(DELAY)
                 && shown.stream().anyMatch(it -> it.row().id().equals(notice.initiative()));
     }

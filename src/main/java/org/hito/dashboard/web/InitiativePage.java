@@ -1,7 +1,7 @@
 package org.hito.dashboard.web;
 
 import java.util.List;
-import org.hito.dashboard.Overview;
+import org.hito.dashboard.InitiativeOverview;
 import org.hito.initiative.BesideOverview;
 import org.hito.initiative.EndTold;
 import org.hito.initiative.Initiative;
@@ -24,7 +24,7 @@ class InitiativePage {
 
     private final InitiativeAccess access;
     private final InitiativeFrames frames;
-    private final Overview overview;
+    private final InitiativeOverview initiativeOverview;
     private final TeamAccess team;
     private final PlanInSight plan;
     private final Moments moments;
@@ -35,7 +35,7 @@ class InitiativePage {
     InitiativePage(
             InitiativeAccess access,
             InitiativeFrames frames,
-            Overview overview,
+            InitiativeOverview initiativeOverview,
             TeamAccess team,
             PlanInSight plan,
             Moments moments,
@@ -44,7 +44,7 @@ class InitiativePage {
             InitiativeStatusSection status) {
         this.access = access;
         this.frames = frames;
-        this.overview = overview;
+        this.initiativeOverview = initiativeOverview;
         this.team = team;
         this.plan = plan;
         this.moments = moments;
@@ -58,7 +58,7 @@ class InitiativePage {
         Initiative initiative = access.visible(Ids.ofInitiative(id));
         model.addAttribute("initiative", frames.of(initiative));
         model.addAttribute("phases", frames.line(initiative));
-        model.addAttribute("glance", overview.of(initiative));
+        model.addAttribute("glance", initiativeOverview.of(initiative));
         status.addTo(model, initiative);
         model.addAttribute("records", team.records(initiative));
         model.addAttribute("maySpend", team.memberPermission(initiative).isGranted());
@@ -69,7 +69,7 @@ class InitiativePage {
         model.addAttribute("held", initiative.status() == InitiativeStatus.ON_HOLD);
         boolean closed = initiative.status() == InitiativeStatus.CLOSED;
         model.addAttribute("closed", closed);
-        model.addAttribute("beside", closed ? List.of() : beside(initiative));
+        model.addAttribute("beside", closed ? List.of() : overviewLines(initiative));
         model.addAttribute(
                 "end",
                 closed
@@ -81,7 +81,7 @@ class InitiativePage {
         return "dashboard/initiative";
     }
 
-    private List<BesideOverview.Line> beside(Initiative initiative) {
+    private List<BesideOverview.Line> overviewLines(Initiative initiative) {
         return beside.orderedStream()
                 .flatMap(it -> it.beside(initiative).stream())
                 .toList();
@@ -91,8 +91,8 @@ class InitiativePage {
     String council(@PathVariable String id, Model model) {
         Initiative initiative = access.visible(Ids.ofInitiative(id));
         model.addAttribute("initiative", frames.of(initiative));
-        model.addAttribute("rounds", overview.rounds(initiative.id()));
-        model.addAttribute("conditions", overview.conditions(initiative.id()));
+        model.addAttribute("rounds", initiativeOverview.rounds(initiative.id()));
+        model.addAttribute("conditions", initiativeOverview.conditions(initiative.id()));
         return "dashboard/council";
     }
 }

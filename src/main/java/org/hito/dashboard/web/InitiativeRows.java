@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.hito.dashboard.Delay;
+import org.hito.dashboard.DelayCalculator;
 import org.hito.dashboard.status.Health;
 import org.hito.dashboard.status.InitiativeHealth;
 import org.hito.dashboard.status.Level;
@@ -43,12 +43,12 @@ class InitiativeRows {
 
     private final InitiativeHealth health;
     private final InitiativeFrames frames;
-    private final Delay delay;
+    private final DelayCalculator delayCalculator;
 
-    InitiativeRows(InitiativeHealth health, InitiativeFrames frames, Delay delay) {
+    InitiativeRows(InitiativeHealth health, InitiativeFrames frames, DelayCalculator delayCalculator) {
         this.health = health;
         this.frames = frames;
-        this.delay = delay;
+        this.delayCalculator = delayCalculator;
     }
 
     List<Line> of(List<InitiativeList.Row> rows) {
@@ -59,7 +59,7 @@ class InitiativeRows {
         Map<UUID, Health> statuses = readable.isEmpty() ? Map.of() : health.of(readable);
         return rows.stream()
                 .map(row -> row.whole()
-                        ? new Line(row, frames.line(row), statuses.get(row.id()), delay.of(row))
+                        ? new Line(row, frames.line(row), statuses.get(row.id()), delayCalculator.of(row))
                         : new Line(row, null, null, 0))
                 .toList();
     }

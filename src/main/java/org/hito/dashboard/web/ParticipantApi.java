@@ -50,13 +50,13 @@ class ParticipantApi {
             ClusterActor actor,
             UUID organisation,
             List<Commitment> commitments,
-            List<Given> contributions,
+            List<ContributionSummary> contributions,
             Standing standing,
             List<String> reasons) {}
 
     /** A summary of a contribution. {@code /api/contributions} returns the details. */
     @Schema(name = "ContributionGiven")
-    record Given(
+    record ContributionSummary(
             UUID id,
             String contributor,
             ContributionSource source,
@@ -68,8 +68,8 @@ class ParticipantApi {
             @Nullable LocalDate until,
             String purpose) {
 
-        static Given of(Contribution it) {
-            return new Given(
+        static ContributionSummary of(Contribution it) {
+            return new ContributionSummary(
                     it.id(),
                     it.contributor(),
                     it.source(),
@@ -99,7 +99,7 @@ class ParticipantApi {
         Initiative initiative = access.visible(Ids.ofInitiative(id));
         List<RegisteredActor> actors = register.of(initiative.id());
         ActorKindsPolicy.Verdict verdict = verdict(actors);
-        Map<UUID, List<Given>> given = given(initiative);
+        Map<UUID, List<ContributionSummary>> given = contributionsByOrganisation(initiative);
         boolean team = access.sight(initiative) == Sight.TEAM;
         return new Register(
                 actors.stream()
@@ -115,10 +115,10 @@ class ParticipantApi {
     }
 
     /** Groups the contributions that the user may see by contributing organisation. */
-    private Map<UUID, List<Given>> given(Initiative initiative) {
+    private Map<UUID, List<ContributionSummary>> contributionsByOrganisation(Initiative initiative) {
         return contributions.of(initiative).stream()
                 .collect(Collectors.groupingBy(
-                        Contribution::organisation, Collectors.mapping(Given::of, Collectors.toList())));
+                        Contribution::organisation, Collectors.mapping(ContributionSummary::of, Collectors.toList())));
     }
 
     private static ActorKindsPolicy.Verdict verdict(List<RegisteredActor> actors) {

@@ -75,7 +75,7 @@ class ProjectPage {
     @GetMapping
     String project(@PathVariable String id, @RequestParam(required = false) @Nullable String after, Model model) {
         Project project = visible(id);
-        ProjectView view = shown(project, model);
+        ProjectView view = addProjectToModel(project, model);
         model.addAttribute("way", GateLine.of(view));
         model.addAttribute(
                 "steps", access.seesWork(project) ? nextSteps.ofProject(project.initiative(), project.id()) : null);
@@ -91,7 +91,7 @@ class ProjectPage {
     @GetMapping("/history")
     String history(@PathVariable String id, @RequestParam(required = false) @Nullable String after, Model model) {
         Project project = visible(id);
-        shown(project, model);
+        addProjectToModel(project, model);
         var page = history.page(project.id(), true, after, PageLimit.DEFAULT);
         String path = "/initiatives/" + project.initiative() + "/history/";
         model.addAttribute("lines", folded.lines(page.items(), it -> path + it.seq()));
@@ -102,7 +102,7 @@ class ProjectPage {
     @GetMapping({"/diagram", "/diagram/{process}"})
     String diagram(@PathVariable String id, @PathVariable(required = false) @Nullable String process, Model model) {
         Project project = visible(id);
-        shown(project, model);
+        addProjectToModel(project, model);
         model.addAttribute("shown", diagrams.show(diagrams.of(project), process));
         return "dashboard/project-diagram";
     }
@@ -116,7 +116,7 @@ class ProjectPage {
             @RequestHeader(name = "HX-Request", required = false) @Nullable String fragment,
             Model model) {
         Project project = visible(id);
-        shown(project, model);
+        addProjectToModel(project, model);
         model.addAttribute("back", "/projects/" + project.id() + "/diagram/" + process);
         model.addAttribute("step", diagrams.step(diagrams.of(project), process, element));
         return fragment == null ? "dashboard/step" : "dashboard/step :: panel(step=${step}, level=2)";
@@ -136,7 +136,7 @@ class ProjectPage {
         return access.visible(Ids.of(id, "problem.project-not-found"));
     }
 
-    private ProjectView shown(Project project, Model model) {
+    private ProjectView addProjectToModel(Project project, Model model) {
         ProjectView view = read.view(project);
         model.addAttribute("project", view);
         model.addAttribute("seesWork", access.seesWork(project));

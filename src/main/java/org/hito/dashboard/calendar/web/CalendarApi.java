@@ -5,8 +5,8 @@ import io.swagger.v3.oas.annotations.Operation;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
-import org.hito.dashboard.calendar.Dated;
-import org.hito.dashboard.calendar.DaysAhead;
+import org.hito.dashboard.calendar.CalendarItem;
+import org.hito.dashboard.calendar.CalendarItems;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.PageOf;
@@ -31,8 +31,8 @@ class CalendarApi {
      * @param type the exact kind, such as ACTION or PLEDGE; more values may be added
      */
     @Schema(name = "DatedJson")
-    record DatedJson(
-            Dated.Kind kind,
+    record CalendarItemJson(
+            CalendarItem.Kind kind,
             LocalDate day,
             @Nullable Instant at,
             @Nullable Instant until,
@@ -42,10 +42,10 @@ class CalendarApi {
             String type,
             boolean overdue) {}
 
-    private final DaysAhead days;
+    private final CalendarItems days;
     private final CommunityCalendar calendar;
 
-    CalendarApi(DaysAhead days, CommunityCalendar calendar) {
+    CalendarApi(CalendarItems days, CommunityCalendar calendar) {
         this.days = days;
         this.calendar = calendar;
     }
@@ -54,14 +54,14 @@ class CalendarApi {
     @Operation(
             summary = "List your calendar entries between two dates",
             description = "`from` and `to` are inclusive dates. The range is at most two years.")
-    PageOf<DatedJson> between(
+    PageOf<CalendarItemJson> between(
             @RequestParam @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) LocalDate from,
             @RequestParam @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) LocalDate to) {
         if (from.isBefore(to.minusYears(YEARS))) {
             throw new BadInput("problem.calendar-too-long", YEARS);
         }
-        List<DatedJson> found = days.between(from, to).stream()
-                .map(it -> new DatedJson(
+        List<CalendarItemJson> found = days.between(from, to).stream()
+                .map(it -> new CalendarItemJson(
                         it.kind(),
                         it.day(),
                         it.at(),

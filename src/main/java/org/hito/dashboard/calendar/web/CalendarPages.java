@@ -4,8 +4,8 @@ import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.List;
 import java.util.Locale;
-import org.hito.dashboard.calendar.Dated;
-import org.hito.dashboard.calendar.DaysAhead;
+import org.hito.dashboard.calendar.CalendarItem;
+import org.hito.dashboard.calendar.CalendarItems;
 import org.hito.identity.CalendarAddresses;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
@@ -36,12 +36,12 @@ class CalendarPages {
     /** Overdue items above the current month, until the user asks for all. */
     private static final int OVERDUE = 15;
 
-    private final DaysAhead days;
+    private final CalendarItems days;
     private final CalendarAddresses addresses;
     private final CommunityCalendar calendar;
     private final WorkingDays workingDays;
 
-    CalendarPages(DaysAhead days, CalendarAddresses addresses, CommunityCalendar calendar, WorkingDays workingDays) {
+    CalendarPages(CalendarItems days, CalendarAddresses addresses, CommunityCalendar calendar, WorkingDays workingDays) {
         this.days = days;
         this.addresses = addresses;
         this.calendar = calendar;
@@ -68,11 +68,11 @@ class CalendarPages {
         int seen = day == null ? 0 : Math.max(0, after);
         int most = day == null ? MOST : OF_DAY;
         // load one extra entry to detect a next page
-        List<Dated> found = days.between(
-                day == null ? Month.first(shown) : day, day == null ? Month.last(shown) : day, seen + most + 1);
+        List<CalendarItem> found = days.between(
+                day == null ? CalendarMonth.first(shown) : day, day == null ? CalendarMonth.last(shown) : day, seen + most + 1);
         model.addAttribute(
                 "shown",
-                Month.of(
+                CalendarMonth.of(
                         shown,
                         found.subList(Math.min(seen, found.size()), found.size()),
                         calendar.today(),
@@ -80,7 +80,7 @@ class CalendarPages {
                         language));
         model.addAttribute("list", list || day != null);
         int overdueLimit = allOverdue ? OF_DAY : OVERDUE;
-        List<Dated> overdue = day == null && shown.equals(YearMonth.from(calendar.today()))
+        List<CalendarItem> overdue = day == null && shown.equals(YearMonth.from(calendar.today()))
                 ? days.overdueBefore(shown.atDay(1), overdueLimit + 1)
                 : List.of();
         model.addAttribute("overdue", overdue.stream().limit(overdueLimit).toList());
@@ -96,9 +96,9 @@ class CalendarPages {
 
     private void offerExport(Model model, LocalDate from, LocalDate to) {
         ListExport.offer(model, "calendar", next -> new PageOf<>(days.between(from, to), null))
-                .column("date", Dated::day)
+                .column("date", CalendarItem::day)
                 .column("kind", it -> ListExport.text(it.label()))
-                .column("title", Dated::title)
-                .column("done", Dated::over);
+                .column("title", CalendarItem::title)
+                .column("done", CalendarItem::over);
     }
 }

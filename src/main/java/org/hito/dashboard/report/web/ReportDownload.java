@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Objects;
 import org.hito.dashboard.goal.GoalProgress;
 import org.hito.dashboard.goal.GoalReport;
-import org.hito.dashboard.report.GatherReport;
+import org.hito.dashboard.report.ReportLoader;
 import org.hito.dashboard.report.Report;
-import org.hito.dashboard.report.ReportPaper;
+import org.hito.dashboard.report.ReportPdf;
 import org.hito.dashboard.report.ReportPeriod;
 import org.hito.dashboard.report.ReportProgress;
 import org.hito.dashboard.report.ReportWorkbook;
@@ -41,18 +41,18 @@ class ReportDownload {
 
     private static final MediaType XLSX = MediaType.parseMediaType(XlsxSheet.CONTENT_TYPE);
 
-    private final GatherReport gather;
+    private final ReportLoader gather;
     private final GoalReport goalReport;
-    private final ReportPaper paper;
+    private final ReportPdf paper;
     private final ReportWorkbook workbook;
     private final ReportProgress progress;
     private final CommunityCalendar calendar;
     private final Moments moments;
 
     ReportDownload(
-            GatherReport gather,
+            ReportLoader gather,
             GoalReport goalReport,
-            ReportPaper paper,
+            ReportPdf paper,
             ReportWorkbook workbook,
             ReportProgress progress,
             CommunityCalendar calendar,

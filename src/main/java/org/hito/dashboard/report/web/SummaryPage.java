@@ -6,9 +6,9 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.hito.dashboard.timeline.Cockpit;
+import org.hito.dashboard.timeline.Timeline;
 import org.hito.dashboard.goal.GoalReport;
-import org.hito.dashboard.report.GatherReport;
+import org.hito.dashboard.report.ReportLoader;
 import org.hito.dashboard.report.IndicatorFigures;
 import org.hito.dashboard.report.PeriodChoices;
 import org.hito.dashboard.report.ReportAchievements;
@@ -34,7 +34,7 @@ class SummaryPage {
 
     record InitiativeChart(ReportAchievements.Item initiative, IndicatorFigures.Figure figure) {}
 
-    private final GatherReport gather;
+    private final ReportLoader gather;
     private final GoalReport goalReport;
     private final PeriodChoices choices;
     private final IndicatorFigures figures;
@@ -43,7 +43,7 @@ class SummaryPage {
     private final CommunityProfile community;
 
     SummaryPage(
-            GatherReport gather,
+            ReportLoader gather,
             GoalReport goalReport,
             PeriodChoices choices,
             IndicatorFigures figures,
@@ -74,7 +74,7 @@ class SummaryPage {
             model.addAttribute("periodError", invalid);
             covered = ReportPeriod.of(null, null, null, calendar.today());
         }
-        GatherReport.Preview preview = gather.preview(filter, INITIATIVES, covered);
+        ReportLoader.Preview preview = gather.preview(filter, INITIATIVES, covered);
         model.addAttribute("period", covered);
         model.addAttribute("periods", choices.around(covered, calendar.today()));
         model.addAttribute("periodFrom", Objects.requireNonNullElse(periodParams.periodFrom(), covered.from()));
@@ -97,10 +97,10 @@ class SummaryPage {
         return "dashboard/report/summary";
     }
 
-    private void addComments(GatherReport.Preview preview, Model model) {
+    private void addComments(ReportLoader.Preview preview, Model model) {
         List<ReportAchievements.Item> items = preview.achievements().initiatives();
         Set<UUID> writable = comments.writable(
-                preview.summary().lines().stream().map(Cockpit.Line::initiative).toList());
+                preview.summary().lines().stream().map(Timeline.Line::initiative).toList());
         model.addAttribute("writable", writable);
         model.addAttribute(
                 "commented", items.stream().filter(it -> it.comment() != null).toList());
@@ -109,7 +109,7 @@ class SummaryPage {
                 items.stream().filter(it -> writable.contains(it.id())).toList());
     }
 
-    private List<InitiativeChart> charts(GatherReport.Preview preview) {
+    private List<InitiativeChart> charts(ReportLoader.Preview preview) {
         List<ReportAchievements.Item> items = preview.achievements().initiatives();
         if (items.size() == 1) {
             return charts(preview, items.get(0)).toList();
@@ -120,7 +120,7 @@ class SummaryPage {
                 .toList();
     }
 
-    private Stream<InitiativeChart> charts(GatherReport.Preview preview, ReportAchievements.Item item) {
+    private Stream<InitiativeChart> charts(ReportLoader.Preview preview, ReportAchievements.Item item) {
         return figures.of(preview.indicators().getOrDefault(item.id(), List.of())).stream()
                 .map(it -> new InitiativeChart(item, it));
     }

@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.hito.council.round.RoundStatus;
 import org.hito.council.rule.Outcome;
-import org.hito.dashboard.search.Finder;
+import org.hito.dashboard.search.NameSearch;
 import org.hito.dashboard.search.GlobalSearch;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
@@ -25,7 +25,7 @@ class SearchPage {
     record InitiativeJson(UUID id, String reference, String name) {}
 
     @Schema(name = "FoundActor")
-    record ActorJson(String name, InitiativeJson initiative) {}
+    record ParticipantJson(String name, InitiativeJson initiative) {}
 
     /** @param chosen the names of an election's winning options, or null */
     record DecisionJson(
@@ -40,7 +40,7 @@ class SearchPage {
     /** @param corrected the search that produced the results and pages, if nothing matched the typed one */
     record FoundJson(
             List<InitiativeJson> initiatives,
-            List<ActorJson> actors,
+            List<ParticipantJson> actors,
             List<DecisionJson> decisions,
             List<ResultJson> results,
             List<PageJson> pages,
@@ -74,13 +74,13 @@ class SearchPage {
     @Operation(summary = "Search all records that you may read")
     FoundJson find(@RequestParam(defaultValue = "") String q) {
         GlobalSearch.Results results = search.find(q, "", PER_TYPE);
-        Finder.Found found = results.found();
+        NameSearch.Found found = results.found();
         return new FoundJson(
                 found.initiatives().stream()
                         .map(it -> new InitiativeJson(it.id(), it.reference(), it.name()))
                         .toList(),
                 found.actors().stream()
-                        .map(it -> new ActorJson(
+                        .map(it -> new ParticipantJson(
                                 it.name(),
                                 new InitiativeJson(
                                         it.initiative().id(),

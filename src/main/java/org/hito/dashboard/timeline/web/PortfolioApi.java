@@ -6,10 +6,10 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
-import org.hito.dashboard.PlanMoved;
-import org.hito.dashboard.timeline.Cockpit;
-import org.hito.dashboard.timeline.Cockpit.Line;
-import org.hito.dashboard.timeline.Stations.Station;
+import org.hito.dashboard.MilestoneSlippage;
+import org.hito.dashboard.timeline.Timeline;
+import org.hito.dashboard.timeline.Timeline.Line;
+import org.hito.dashboard.timeline.MilestoneForecaster.MilestoneForecast;
 import org.hito.dashboard.status.Health;
 import org.hito.initiative.InitiativeList.Filter;
 import org.hito.initiative.InitiativeStatus;
@@ -38,7 +38,7 @@ class PortfolioApi {
      * @param broughtIn whether it was decided before the initiative was imported
      */
     @Schema(name = "StationJson")
-    record StationJson(
+    record MilestoneForecastJson(
             Phase phase,
             LocalDate planned,
             @Nullable LocalDate expected,
@@ -52,7 +52,7 @@ class PortfolioApi {
      * @param due the deadline, or null
      */
     @Schema(name = "WaitingJson")
-    record WaitingJson(String what, List<String> who, Instant since, @Nullable Instant due) {}
+    record PendingWorkJson(String what, List<String> who, Instant since, @Nullable Instant due) {}
 
     /** @param next the time of the next session, or null if none is convened */
     record CouncilJson(UUID id, String name, @Nullable Instant next) {}
@@ -66,16 +66,16 @@ class PortfolioApi {
             InitiativeStatus status,
             @Nullable Phase phase,
             int lateBy,
-            List<StationJson> milestones,
-            List<WaitingJson> waitingFor,
+            List<MilestoneForecastJson> milestones,
+            List<PendingWorkJson> waitingFor,
             @Nullable CouncilJson council,
             Health health) {}
 
-    private final Cockpit cockpit;
-    private final PlanMoved moved;
+    private final Timeline timeline;
+    private final MilestoneSlippage moved;
 
-    PortfolioApi(Cockpit cockpit, PlanMoved moved) {
-        this.cockpit = cockpit;
+    PortfolioApi(Timeline timeline, MilestoneSlippage moved) {
+        this.timeline = timeline;
         this.moved = moved;
     }
 
@@ -95,7 +95,7 @@ class PortfolioApi {
                 q,
                 late,
                 mine);
-        return cockpit.page(filter, after, PageLimit.of(limit)).map(this::json);
+        return timeline.page(filter, after, PageLimit.of(limit)).map(this::json);
     }
 
     private PortfolioJson json(Line line) {
@@ -105,18 +105,18 @@ class PortfolioApi {
                 line.initiative().phase(),
                 line.lateBy(),
                 line.stations().stream()
-                        .map(it -> station(
+                        .map(it -> forecastJson(
                                 it, moved.of(line.initiative(), it.milestone().phase())))
                         .toList(),
                 line.waiting().stream()
-                        .map(it -> new WaitingJson(it.what(), it.who(), it.since(), it.due()))
+                        .map(it -> new PendingWorkJson(it.what(), it.who(), it.since(), it.due()))
                         .toList(),
                 council(line.council()),
                 line.health());
     }
 
-    private static StationJson station(Station it, Move move) {
-        return new StationJson(
+    private static MilestoneForecastJson forecastJson(MilestoneForecast it, Move move) {
+        return new MilestoneForecastJson(
                 it.milestone().phase(),
                 it.milestone().planned(),
                 it.expected(),
@@ -126,7 +126,7 @@ class PortfolioApi {
                 it.milestone().broughtIn());
     }
 
-    private static @Nullable CouncilJson council(Cockpit.@Nullable Council it) {
+    private static @Nullable CouncilJson council(Timeline.@Nullable Council it) {
         return it == null
                 ? null
                 : new CouncilJson(

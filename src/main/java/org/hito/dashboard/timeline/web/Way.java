@@ -6,8 +6,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.hito.dashboard.timeline.Cockpit.Line;
-import org.hito.dashboard.timeline.Stations.Station;
+import org.hito.dashboard.timeline.Timeline.Line;
+import org.hito.dashboard.timeline.MilestoneForecaster.MilestoneForecast;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Phase;
 import org.hito.platform.CommunityCalendar;
@@ -40,7 +40,7 @@ public record Way(Line line, List<Leg> legs, @Nullable Stretch operating) {
     }
 
     /** Returns the forecast for the current phase, or null if no phase is running. */
-    public @Nullable Station ahead() {
+    public @Nullable MilestoneForecast ahead() {
         return line.stations().stream()
                 .filter(it -> it.milestone().phase() == line.initiative().phase())
                 .findFirst()
@@ -62,7 +62,7 @@ public record Way(Line line, List<Leg> legs, @Nullable Stretch operating) {
         List<Leg> legs = new ArrayList<>();
         InitiativeStatus status = line.initiative().status();
         LocalDate from = begins(line, calendar);
-        for (Station it : line.stations()) {
+        for (MilestoneForecast it : line.stations()) {
             Phase phase = it.milestone().phase();
             boolean running = phase == line.initiative().phase();
             LocalDate end = end(it);
@@ -94,7 +94,7 @@ public record Way(Line line, List<Leg> legs, @Nullable Stretch operating) {
         return one.isAfter(other) ? one : other;
     }
 
-    private static @Nullable LocalDate end(Station it) {
+    private static @Nullable LocalDate end(MilestoneForecast it) {
         return it.reached() != null ? it.reached() : it.expected();
     }
 }

@@ -1,0 +1,90 @@
+package org.hito.dashboard.calendar;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.hito.dashboard.calendar.CalendarItem.Kind;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.Phase;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.Rows;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Loads calendar entries for milestones: on the planned date, or on the decision date once approved. */
+@Component
+class MilestoneCalendarItems {
+
+    /** Each half of the query starts from an index on its own date column. */
+    private static final String DAYS =
+            """
+            SELECT m.* FROM %1$s CROSS JOIN LATERAL (
+              (SELECT i.id AS initiative, i.name, m.phase, m.planned, NULL::timestamptz AS decided, i.status = 'ON_HOLD' AS on_hold
+               FROM initiative_milestone_view m JOIN initiative_view i ON i.id = m.initiative
+               WHERE m.status NOT IN ('APPROVED', 'APPROVED_WITH_CONDITIONS') AND m.planned BETWEEN span.first AND span.last
+                 AND NOT m.brought_in AND i.status <> 'CLOSED' AND (:approved OR i.status <> 'ON_HOLD') AND %2$s
+               ORDER BY m.planned, m.initiative LIMIT :most)
+              UNION ALL
+              (SELECT i.id, i.name, m.phase, m.planned, m.decided, false FROM initiative_milestone_view m JOIN initiative_view i ON i.id = m.initiative
+               WHERE :approved AND m.status IN ('APPROVED', 'APPROVED_WITH_CONDITIONS') AND m.decided >= span.begins AND m.decided < span.ends
+                 AND NOT m.brought_in AND %2$s
+               ORDER BY m.decided, m.initiative LIMIT :most)) m
+            """
+                    .formatted(CalendarQuery.SPANS, InitiativeAccess.SEES_ANY + " AND " + InitiativeAccess.SEEN);
+
+    /** @param decided null while it is not approved */
+    record Day(
+            UUID initiative, String name, Phase phase, LocalDate planned, @Nullable Instant decided, boolean onHold) {}
+
+    private final JdbcClient jdbc;
+    private final InitiativeAccess access;
+    private final CommunityCalendar calendar;
+    private final MessageSource texts;
+
+    MilestoneCalendarItems(JdbcClient jdbc, InitiativeAccess access, CommunityCalendar calendar, MessageSource texts) {
+        this.jdbc = jdbc;
+        this.access = access;
+        this.calendar = calendar;
+        this.texts = texts;
+    }
+
+    Stream<CalendarItem> of(CalendarQuery days) {
+        return find(days, true);
+    }
+
+    Stream<CalendarItem> unapproved(CalendarQuery days) {
+        return find(days, false);
+    }
+
+    private Stream<CalendarItem> find(CalendarQuery days, boolean includeApproved) {
+        return days
+                .bind(access.bind(jdbc.sql(DAYS)), calendar)
+                .param("approved", includeApproved)
+                .query(Rows.of(Day.class))
+                .list()
+                .stream()
+                .map(this::toEntry);
+    }
+
+    private CalendarItem toEntry(Day it) {
+        return new CalendarItem(
+                Kind.MILESTONE,
+                "milestone-" + it.initiative() + "-" + it.phase(),
+                it.decided() == null ? it.planned() : calendar.dayOf(it.decided()),
+                null,
+                null,
+                texts.getMessage(
+                                "platform.milestone",
+                                new Object[] {it.phase().number()},
+                                LocaleContextHolder.getLocale())
+                        + ": " + it.name(),
+                "/initiatives/" + it.initiative(),
+                it.decided() != null,
+                null,
+                it.onHold());
+    }
+}

@@ -1,0 +1,55 @@
+package org.hito.dashboard.calendar.web;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+import org.hito.dashboard.calendar.CalendarFeed;
+import org.hito.identity.CalendarAddresses;
+import org.hito.platform.Actor;
+import org.hito.platform.CurrentActor;
+import org.hito.platform.NotFound;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.http.CacheControl;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
+
+/**
+ * Serves a user's iCalendar feed at its secret URL, which gives access to nothing else. An unknown secret is answered with
+ * "not found".
+ */
+@RestController
+class CalendarFeedEndpoint {
+
+    private static final MediaType CALENDAR = new MediaType("text", "calendar", StandardCharsets.UTF_8);
+
+    private final CalendarAddresses addresses;
+    private final CalendarFeed feed;
+    private final CurrentActor currentActor;
+
+    CalendarFeedEndpoint(CalendarAddresses addresses, CalendarFeed feed, CurrentActor currentActor) {
+        this.addresses = addresses;
+        this.feed = feed;
+        this.currentActor = currentActor;
+    }
+
+    @GetMapping("/calendar/personal/{secret}.ics")
+    ResponseEntity<String> read(@PathVariable String secret) {
+        CalendarAddresses.Holder holder =
+                addresses.holder(secret).orElseThrow(() -> new NotFound("problem.calendar-address-not-found"));
+        String root = ServletUriComponentsBuilder.fromCurrentContextPath().toUriString();
+        Locale before = LocaleContextHolder.getLocale();
+        LocaleContextHolder.setLocale(holder.language());
+        try {
+            String file = currentActor.as(Actor.person(holder.person().id()), () -> feed.file(root));
+            return ResponseEntity.ok()
+                    .contentType(CALENDAR)
+                    .cacheControl(CacheControl.noStore())
+                    .body(file);
+        } finally {
+            LocaleContextHolder.setLocale(before);
+        }
+    }
+}

@@ -1,0 +1,100 @@
+package org.hito.dashboard.departure;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.hito.council.body.Bodies;
+import org.hito.council.body.Body;
+import org.hito.council.body.Seat;
+import org.hito.council.round.Round;
+import org.hito.council.round.RoundList;
+import org.hito.council.round.RoundStatus;
+import org.hito.finance.contribution.Contribution;
+import org.hito.finance.contribution.ContributionList;
+import org.hito.initiative.FirmsOfCluster;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.TeamAccess;
+import org.hito.initiative.YearTold;
+import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.FormerNames;
+import org.hito.platform.PageLimit;
+import org.hito.platform.PageOf;
+import org.hito.project.register.ProjectList;
+import org.hito.project.register.Projects;
+import org.springframework.stereotype.Component;
+
+/** Loads the seats, contributions and work that an initiative depends on, for any user who may see the initiative. */
+@Component
+class InitiativeDependencyLoader {
+
+    private final Bodies bodies;
+    private final FirmsOfCluster firms;
+    private final FormerNames formerNames;
+    private final ActorRegister actors;
+    private final ContributionList contributions;
+    private final Projects projects;
+    private final ProjectList projectList;
+    private final RoundList rounds;
+    private final YearTold year;
+    private final TeamAccess team;
+
+    InitiativeDependencyLoader(
+            Bodies bodies,
+            FirmsOfCluster firms,
+            FormerNames formerNames,
+            ActorRegister actors,
+            ContributionList contributions,
+            Projects projects,
+            ProjectList projectList,
+            RoundList rounds,
+            YearTold year,
+            TeamAccess team) {
+        this.bodies = bodies;
+        this.firms = firms;
+        this.formerNames = formerNames;
+        this.actors = actors;
+        this.contributions = contributions;
+        this.projects = projects;
+        this.projectList = projectList;
+        this.rounds = rounds;
+        this.year = year;
+        this.team = team;
+    }
+
+    Ground of(Initiative initiative) {
+        UUID id = initiative.id();
+        List<Contribution> standing = contributions.of(initiative);
+        List<UUID> running = projects.running(id);
+        Set<UUID> seen = projectList.seen(running);
+        return new Ground(
+                initiative,
+                new InstitutionNameMatcher(firms.known(id), formerNames.now(id)),
+                seats(initiative),
+                standing.stream().filter(it -> it.outstanding().signum() > 0).toList(),
+                projects.all(running.stream().filter(seen::contains).toList()),
+                votes(id),
+                actors.of(id),
+                year.toDo(id),
+                team.readsConfidential(initiative));
+    }
+
+    private Map<Body, List<Seat>> seats(Initiative initiative) {
+        Map<Body, List<Seat>> seats = new LinkedHashMap<>();
+        Stream.concat(
+                        Stream.of(initiative.body(), initiative.advisoryBody())
+                                .filter(Objects::nonNull)
+                                .map(bodies::get),
+                        bodies.all().stream().filter(it -> initiative.id().equals(it.initiative())))
+                .forEach(it -> seats.computeIfAbsent(it, body -> bodies.seats(body.id())));
+        return seats;
+    }
+
+    private List<Round> votes(UUID initiative) {
+        RoundList.Filter open = new RoundList.Filter(initiative, null, RoundStatus.OPEN);
+        return PageOf.all(after -> rounds.page(open, after, PageLimit.MAX)).toList();
+    }
+}

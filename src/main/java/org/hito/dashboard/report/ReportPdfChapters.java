@@ -1,0 +1,185 @@
+package org.hito.dashboard.report;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.dashboard.MilestoneSlippage;
+import org.hito.dashboard.timeline.Timeline;
+import org.hito.dashboard.report.ReportPdfPart.Block;
+import org.hito.dashboard.report.ReportPdfPart.Chart;
+import org.hito.dashboard.report.ReportPdfPart.Quote;
+import org.hito.initiative.InitiativeList;
+import org.hito.operation.commentary.ReportComment;
+import org.hito.operation.year.RunningYear;
+import org.hito.platform.CommunityProfile;
+import org.hito.platform.web.Amounts;
+import org.hito.results.reading.IndicatorChart;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Lays out the PDF's part on each initiative. */
+@Component
+class ReportPdfChapters {
+
+    private static final List<ReportSection> ORDER = List.of(
+            ReportSection.STATUS,
+            ReportSection.MOVED,
+            ReportSection.MILESTONES,
+            ReportSection.INDICATORS,
+            ReportSection.PLAN,
+            ReportSection.YEAR_MONEY,
+            ReportSection.BUDGET_LINES,
+            ReportSection.MONEY,
+            ReportSection.PROJECTS,
+            ReportSection.FIRMS,
+            ReportSection.PENDING,
+            ReportSection.DECISIONS);
+
+    /** A report on more initiatives has no charts, because their images would exhaust the memory. */
+    private static final int MAX_CHARTED = 30;
+
+    private final ReportRows content;
+    private final AchievementRows achievements;
+    private final IndicatorFigures figures;
+    private final ReportText text;
+    private final MilestoneSlippage milestoneSlippage;
+    private final CommunityProfile community;
+    private final Amounts amounts;
+    private final FundingTables funding;
+
+    ReportPdfChapters(
+            ReportRows content,
+            AchievementRows achievements,
+            IndicatorFigures figures,
+            ReportText text,
+            MilestoneSlippage milestoneSlippage,
+            CommunityProfile community,
+            Amounts amounts,
+            FundingTables funding) {
+        this.content = content;
+        this.achievements = achievements;
+        this.figures = figures;
+        this.text = text;
+        this.milestoneSlippage = milestoneSlippage;
+        this.community = community;
+        this.amounts = amounts;
+        this.funding = funding;
+    }
+
+    List<ReportPdfPart> of(Report report) {
+        Map<UUID, ReportAchievements.Item> items = report.achievements().initiatives().stream()
+                .collect(Collectors.toMap(ReportAchievements.Item::id, it -> it));
+        return report.chapters().stream()
+                .map(it -> part(
+                        report,
+                        it,
+                        Objects.requireNonNull(items.get(it.line().initiative().id()))))
+                .toList();
+    }
+
+    private ReportPdfPart part(Report report, Chapter chapter, ReportAchievements.Item item) {
+        Timeline.Line line = chapter.line();
+        InitiativeList.Row initiative = line.initiative();
+        String note = Stream.of(
+                        initiative.reference(),
+                        text.stage(initiative),
+                        line.lateBy() == 0 ? "" : text.get("portfolio.cockpit.late", line.lateBy()),
+                        initiative.phase() == null ? "" : milestoneSlippage.said(initiative, initiative.phase()),
+                        chapter.changed() ? text.get("integrity.warning.short") : "")
+                .filter(it -> !it.isEmpty())
+                .collect(Collectors.joining(" · "));
+        boolean created = line.stations().stream().allMatch(it -> it.reached() != null);
+        List<Block> blocks = ORDER.stream()
+                .filter(it -> it != ReportSection.MILESTONES || !created)
+                .filter(it ->
+                        it != ReportSection.YEAR_MONEY || initiative.status().open())
+                .map(it -> block(report, chapter, it))
+                .filter(it -> !it.table().rows().isEmpty())
+                .toList();
+        return new ReportPdfPart(
+                initiative.name(),
+                text.cell(line.health().overall()),
+                note,
+                achievements.headlines(item.numbers()),
+                item.numbers().salesWithheld() ? achievements.note(item.numbers()) : "",
+                quote(item.comment()),
+                blocks);
+    }
+
+    private Block block(Report report, Chapter chapter, ReportSection section) {
+        boolean charted =
+                section == ReportSection.INDICATORS && report.chapters().size() <= MAX_CHARTED;
+        return new Block(
+                text.table(
+                        title(section, report),
+                        section.columns(),
+                        content.of(section, chapter),
+                        note(section, chapter)),
+                charted
+                        ? figures.of(chapter.indicators()).stream()
+                                .map(this::chart)
+                                .toList()
+                        : List.of());
+    }
+
+    private Chart chart(IndicatorFigures.Figure figure) {
+        IndicatorChart chart = figure.chart();
+        List<String> scale = chart.values().stream()
+                .map(IndicatorChart.Line::value)
+                .sorted(Comparator.reverseOrder())
+                .map(amounts::brief)
+                .toList();
+        return new Chart(
+                ChartImage.dataUrl(chart, community.onPaper()),
+                scale,
+                text.format(chart.first()),
+                text.format(chart.last()),
+                !chart.breaks().isEmpty(),
+                figure.table());
+    }
+
+    private @Nullable Quote quote(@Nullable ReportComment comment) {
+        if (comment == null) {
+            return null;
+        }
+        return new Quote(
+                comment.text().lines().filter(it -> !it.isBlank()).toList(),
+                comment.author() + " · " + text.format(comment.writtenOn()));
+    }
+
+    String title(ReportSection section, Report report) {
+        String year = String.valueOf(report.period().year());
+        return switch (section) {
+            case YEAR_MONEY -> text.get("report.money.year", year);
+            case BUDGET_LINES -> text.get("report.budget-lines.year", year);
+            case INDICATORS ->
+                text.get("report.indicators", text.format(report.period().to()));
+            case STATUS -> text.get("report.status.current");
+            case MONEY -> text.get("report.money.all");
+            case DECISIONS ->
+                text.get(
+                        "report.decisions",
+                        text.format(report.decisions().from()),
+                        text.format(report.decisions().to()));
+            default -> text.get(section.titleKey());
+        };
+    }
+
+    private String note(ReportSection section, Chapter chapter) {
+        RunningYear running = chapter.year();
+        if (section == ReportSection.PLAN && running != null) {
+            return text.get(
+                    "report.plan.note",
+                    String.valueOf(running.year().number()),
+                    running.done(),
+                    running.actions().size());
+        }
+        return section == ReportSection.YEAR_MONEY
+                ? funding.note(chapter.funds().money())
+                : "";
+    }
+}

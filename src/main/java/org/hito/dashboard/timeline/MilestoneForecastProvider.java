@@ -1,0 +1,62 @@
+package org.hito.dashboard.timeline;
+
+import static java.util.stream.Collectors.toMap;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.hito.council.upcoming.NextSessions;
+import org.hito.council.upcoming.NextSessions.Next;
+import org.hito.council.round.RoundList;
+import org.hito.initiative.ExpectedDay;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.InitiativeList;
+import org.hito.initiative.InitiativeList.Row;
+import org.hito.platform.PageLimit;
+import org.hito.workflow.task.InboxTasks;
+import org.springframework.stereotype.Component;
+
+/** Provides the timeline's forecast date to the page on which an initiative's plan is changed. */
+@Component
+class MilestoneForecastProvider implements ExpectedDay {
+
+    private final InitiativeList list;
+    private final InboxTasks tasks;
+    private final RoundList rounds;
+    private final NextSessions sessions;
+    private final MilestoneForecastLoader reckon;
+
+    MilestoneForecastProvider(
+            InitiativeList list, InboxTasks tasks, RoundList rounds, NextSessions sessions, MilestoneForecastLoader reckon) {
+        this.list = list;
+        this.tasks = tasks;
+        this.rounds = rounds;
+        this.sessions = sessions;
+        this.reckon = reckon;
+    }
+
+    @Override
+    public Optional<LocalDate> of(Initiative initiative) {
+        UUID id = initiative.id();
+        List<Row> row = list
+                .page(
+                        new InitiativeList.Filter(null, null, initiative.reference(), false, false),
+                        null,
+                        PageLimit.DEFAULT)
+                .items()
+                .stream()
+                .filter(it -> it.id().equals(id) && it.whole())
+                .toList();
+        Map<UUID, Next> next = initiative.body() == null
+                ? Map.of()
+                : sessions.of(Set.of(initiative.body())).values().stream().collect(toMap(it -> id, it -> it));
+        return reckon.of(row, tasks.openIn(Set.of(id)), rounds.openIn(Set.of(id)), next).values().stream()
+                .flatMap(List::stream)
+                .filter(it -> it.milestone().phase() == initiative.phase())
+                .flatMap(it -> Optional.ofNullable(it.expected()).stream())
+                .findFirst();
+    }
+}

@@ -1,0 +1,176 @@
+package org.hito.dashboard.timeline;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toSet;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.hito.council.body.TaskAssigneeFinder;
+import org.hito.council.item.ItemTitles;
+import org.hito.dashboard.next.Escalations;
+import org.hito.dashboard.next.Escalations.Escalation;
+import org.hito.dashboard.next.OpenStepLabels;
+import org.hito.dashboard.next.OpenItemFinder;
+import org.hito.identity.People;
+import org.hito.identity.PersonView;
+import org.hito.identity.Role;
+import org.hito.platform.CommunityCalendar;
+import org.hito.workflow.task.TaskNames;
+import org.hito.workflow.task.TaskRow;
+import org.hito.workflow.task.TaskThings;
+import org.hito.workflow.task.TaskThings.Thing;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/**
+ * Finds the pending work of initiatives, with or without a task, and who is responsible for each item. The number of queries
+ * does not depend on the number of initiatives.
+ */
+@Component
+class PendingWorkFinder {
+
+    private record Found(@Nullable UUID initiative, Set<UUID> people, PendingWorkItem waiting) {}
+
+    private final TaskNames names;
+    private final TaskThings things;
+    private final TaskAssigneeFinder taskAssigneeFinder;
+    private final Escalations escalations;
+    private final ItemTitles titles;
+    private final People people;
+    private final CommunityCalendar calendar;
+    private final OpenStepLabels labels;
+
+    PendingWorkFinder(
+            TaskNames names,
+            TaskThings things,
+            TaskAssigneeFinder taskAssigneeFinder,
+            Escalations escalations,
+            ItemTitles titles,
+            People people,
+            CommunityCalendar calendar,
+            OpenStepLabels labels) {
+        this.names = names;
+        this.things = things;
+        this.taskAssigneeFinder = taskAssigneeFinder;
+        this.escalations = escalations;
+        this.titles = titles;
+        this.people = people;
+        this.calendar = calendar;
+        this.labels = labels;
+    }
+
+    /**
+     * @param longest the listed items, oldest first
+     * @param count the number of all items, including those not listed
+     */
+    record PendingSummary(List<PendingWorkItem> longest, int count) {
+
+        static final PendingSummary NONE = new PendingSummary(List.of(), 0);
+    }
+
+    /**
+     * Returns the pending work by initiative id.
+     *
+     * @param open the tasks that the user may see
+     * @param initiatives those whose work in progress the user may see
+     * @param most the maximum number of items listed per initiative; no details are loaded for the rest
+     */
+    Map<UUID, PendingSummary> of(List<TaskRow> open, Collection<UUID> initiatives, int most) {
+        Map<UUID, List<List<TaskRow>>> tasks = groupByRound(open).stream()
+                .sorted(Comparator.comparing(rows -> rows.get(0).created()))
+                .collect(groupingBy(rows -> Objects.requireNonNull(rows.get(0).initiative())));
+        List<List<TaskRow>> oldest =
+                tasks.values().stream().flatMap(it -> it.stream().limit(most)).toList();
+        List<Found> found = Stream.concat(ofTasks(oldest).stream(), withoutTask(initiatives))
+                .toList();
+        Map<UUID, PersonView> known =
+                people.all(found.stream().flatMap(it -> it.people().stream()).collect(toSet()));
+        Map<UUID, PendingSummary> waits = new HashMap<>();
+        found.stream()
+                .sorted(Comparator.comparing(it -> it.waiting().since()))
+                .collect(groupingBy(it -> Objects.requireNonNull(it.initiative())))
+                .forEach((initiative, its) -> {
+                    int notLookedUp = Math.max(
+                            0, tasks.getOrDefault(initiative, List.of()).size() - most);
+                    List<PendingWorkItem> longest = its.stream()
+                            .limit(most)
+                            .map(it -> it.waiting().who().isEmpty()
+                                    ? it.waiting().withAssignees(displayNames(it.people(), known))
+                                    : it.waiting())
+                            .toList();
+                    waits.put(initiative, new PendingSummary(longest, its.size() + notLookedUp));
+                });
+        return waits;
+    }
+
+    /** Groups the ballot tasks of one round into a single item. */
+    private static Collection<List<TaskRow>> groupByRound(List<TaskRow> open) {
+        Map<String, List<TaskRow>> together = new LinkedHashMap<>();
+        open.forEach(
+                it -> together.computeIfAbsent(it.seat() == null ? it.id() : it.businessKey(), key -> new ArrayList<>())
+                        .add(it));
+        return together.values();
+    }
+
+    private List<Found> ofTasks(List<List<TaskRow>> together) {
+        Map<String, Thing> about =
+                things.of(together.stream().map(rows -> rows.get(0)).toList());
+        Map<String, Set<UUID>> who =
+                taskAssigneeFinder.of(together.stream().flatMap(List::stream).toList());
+        return together.stream()
+                .map(rows -> new Found(
+                        rows.get(0).initiative(),
+                        rows.stream()
+                                .flatMap(it -> who.getOrDefault(it.id(), Set.of()).stream())
+                                .collect(toSet()),
+                        waiting(
+                                rows.get(0),
+                                Objects.requireNonNull(about.get(rows.get(0).id())))))
+                .toList();
+    }
+
+    private PendingWorkItem waiting(TaskRow row, Thing about) {
+        return new PendingWorkItem(
+                label(names.of(row), titles.say(about.saidInInitiative())),
+                List.of(),
+                row.created(),
+                row.held() ? null : row.due());
+    }
+
+    private static String label(String name, String about) {
+        return about.isEmpty() ? name : name + ": " + about;
+    }
+
+    private Stream<Found> withoutTask(Collection<UUID> initiatives) {
+        Map<OpenItemFinder.OpenItem, Escalation> first = new LinkedHashMap<>();
+        escalations.in(initiatives).forEach(it -> first.putIfAbsent(it.left(), it));
+        return first.values().stream()
+                .map(it -> new Found(
+                        it.left().initiative(),
+                        it.people(),
+                        new PendingWorkItem(
+                                label(
+                                        labels.step(it.left()),
+                                        titles.say(it.left().title())),
+                                labels.systems(it.left()),
+                                it.left().since(),
+                                it.until() == null ? null : calendar.endOf(it.until()))));
+    }
+
+    /** Falls back to the administrators if nobody is responsible. */
+    private List<String> displayNames(Set<UUID> ids, Map<UUID, PersonView> known) {
+        List<PersonView> there =
+                ids.stream().map(known::get).filter(Objects::nonNull).toList();
+        return (there.isEmpty() ? people.having(Role.ADMINISTRATOR) : there)
+                .stream().map(PersonView::displayName).sorted().toList();
+    }
+}

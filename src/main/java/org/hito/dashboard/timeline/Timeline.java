@@ -1,0 +1,183 @@
+package org.hito.dashboard.timeline;
+
+import static java.util.stream.Collectors.toMap;
+import static java.util.stream.Collectors.toSet;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import org.hito.council.upcoming.NextSessions;
+import org.hito.council.upcoming.NextSessions.Next;
+import org.hito.council.body.Bodies;
+import org.hito.council.body.Body;
+import org.hito.council.round.RoundList;
+import org.hito.council.round.RoundList.Open;
+import org.hito.dashboard.DelayCalculator;
+import org.hito.dashboard.timeline.MilestoneForecaster.MilestoneForecast;
+import org.hito.dashboard.timeline.PendingWorkFinder.PendingSummary;
+import org.hito.dashboard.status.Health;
+import org.hito.dashboard.status.InitiativeHealth;
+import org.hito.identity.People;
+import org.hito.identity.PersonView;
+import org.hito.identity.Role;
+import org.hito.initiative.InitiativeList;
+import org.hito.initiative.InitiativeList.Row;
+import org.hito.initiative.InitiativeStatus;
+import org.hito.initiative.Initiatives;
+import org.hito.initiative.Team;
+import org.hito.platform.PageOf;
+import org.hito.workflow.task.InboxTasks;
+import org.hito.workflow.task.TaskRow;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
+
+/** Loads the timeline: the current user's initiatives with their progress, limited to what the user may see of each. */
+@Component
+public class Timeline {
+
+    /**
+     * One initiative on the timeline.
+     *
+     * @param lateBy working days since the planned end of the current phase; 0 if it is not late or is on hold
+     * @param waiting the pending work, oldest first
+     * @param waits the number of all pending items, including those not listed
+     * @param council the deciding council; null if the initiative is closed or has none
+     */
+    public record Line(
+            Row initiative,
+            int lateBy,
+            List<MilestoneForecast> stations,
+            List<PendingWorkItem> waiting,
+            int waits,
+            Health health,
+            @Nullable Council council) {
+
+        public List<Health.Money> money() {
+            return health.money();
+        }
+    }
+
+    /** @param next the next convened session, or null */
+    public record Council(UUID id, String name, @Nullable Next next) {}
+
+    private final InitiativeList initiatives;
+    private final MilestoneForecastLoader reckon;
+    private final PendingWorkFinder pendingWorkFinder;
+    private final InitiativeHealth health;
+    private final InboxTasks tasks;
+    private final RoundList rounds;
+    private final Initiatives register;
+    private final Bodies bodies;
+    private final NextSessions sessions;
+    private final Team team;
+    private final People people;
+    private final DelayCalculator delayCalculator;
+
+    Timeline(
+            InitiativeList initiatives,
+            MilestoneForecastLoader reckon,
+            PendingWorkFinder pendingWorkFinder,
+            InitiativeHealth health,
+            InboxTasks tasks,
+            RoundList rounds,
+            Initiatives register,
+            Bodies bodies,
+            NextSessions sessions,
+            Team team,
+            People people,
+            DelayCalculator delayCalculator) {
+        this.initiatives = initiatives;
+        this.reckon = reckon;
+        this.pendingWorkFinder = pendingWorkFinder;
+        this.health = health;
+        this.tasks = tasks;
+        this.rounds = rounds;
+        this.register = register;
+        this.bodies = bodies;
+        this.sessions = sessions;
+        this.team = team;
+        this.people = people;
+        this.delayCalculator = delayCalculator;
+    }
+
+    /** Sorted by name. Omits initiatives of which the user may see only the name. */
+    @Transactional(readOnly = true)
+    public PageOf<Line> page(InitiativeList.Filter filter, @Nullable String after, int limit) {
+        return page(filter, after, limit, Integer.MAX_VALUE);
+    }
+
+    /** @param told the maximum number of pending items listed per initiative */
+    @Transactional(readOnly = true)
+    public PageOf<Line> page(InitiativeList.Filter filter, @Nullable String after, int limit, int told) {
+        return initiatives
+                .page(filter, after, limit)
+                .with(found -> lines(found.stream().filter(Row::whole).toList(), told));
+    }
+
+    private List<Line> lines(List<Row> rows, int told) {
+        Set<UUID> ids = rows.stream().map(Row::id).collect(toSet());
+        if (ids.isEmpty()) {
+            return List.of();
+        }
+        Set<UUID> atWork = withVisibleWork(ids);
+        List<Open> votes = rounds.openIn(ids);
+        Set<String> asked = votes.stream().map(it -> it.item().toString()).collect(toSet());
+        List<TaskRow> open = tasks.openIn(ids);
+        Map<UUID, PendingSummary> waiting = pendingWorkFinder.of(
+                open.stream()
+                        .filter(it -> atWork.contains(it.initiative()) || asked.contains(it.businessKey()))
+                        .toList(),
+                atWork,
+                told);
+        Map<UUID, Health> healthOf = health.of(ids);
+        Map<UUID, Council> councils = councils(rows);
+        Map<UUID, Next> next = new HashMap<>();
+        councils.forEach((id, council) -> {
+            if (council.next() != null) {
+                next.put(id, council.next());
+            }
+        });
+        Map<UUID, List<MilestoneForecast>> stations = reckon.of(rows, open, votes, next);
+        return rows.stream()
+                .filter(it -> healthOf.containsKey(it.id()))
+                .map(it -> new Line(
+                        it,
+                        delayCalculator.of(it),
+                        stations.getOrDefault(it.id(), List.of()),
+                        waiting.getOrDefault(it.id(), PendingSummary.NONE).longest(),
+                        waiting.getOrDefault(it.id(), PendingSummary.NONE).count(),
+                        Objects.requireNonNull(healthOf.get(it.id())),
+                        councils.get(it.id())))
+                .toList();
+    }
+
+    /**
+     * Returns the initiatives whose work in progress the user may see. The bulk version of
+     * {@link org.hito.initiative.InitiativeAccess#atWork}.
+     */
+    private Set<UUID> withVisibleWork(Set<UUID> ids) {
+        PersonView person = people.current();
+        return person.has(Role.AUDITOR)
+                ? ids
+                : team.membershipsOf(person.id(), ids).stream()
+                        .map(Team.Member::initiative)
+                        .collect(toSet());
+    }
+
+    /** Returns the deciding councils by initiative id. */
+    private Map<UUID, Council> councils(List<Row> rows) {
+        Map<UUID, UUID> deciding = register.bodies(rows.stream()
+                .filter(it -> it.status() != InitiativeStatus.CLOSED)
+                .map(Row::id)
+                .toList());
+        Map<UUID, Next> next = sessions.of(Set.copyOf(deciding.values()));
+        Map<UUID, Council> councils = bodies.all().stream()
+                .collect(toMap(Body::id, it -> new Council(it.id(), it.name(), next.get(it.id()))));
+        return deciding.entrySet().stream()
+                .collect(toMap(Map.Entry::getKey, it -> Objects.requireNonNull(councils.get(it.getValue()))));
+    }
+}

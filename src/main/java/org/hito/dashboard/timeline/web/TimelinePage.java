@@ -1,0 +1,75 @@
+package org.hito.dashboard.timeline.web;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import org.hito.dashboard.timeline.Timeline;
+import org.hito.dashboard.timeline.Timeline.Line;
+import org.hito.initiative.InitiativeFilterParams;
+import org.hito.initiative.InitiativeList.Filter;
+import org.hito.initiative.InitiativeStatus;
+import org.hito.initiative.Phase;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.PageLimit;
+import org.hito.platform.PageOf;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+
+/** The timeline page: each initiative's delay, forecast milestone dates and pending work. */
+@Controller
+class TimelinePage {
+
+    /** The number of table rows that are not collapsed. */
+    private static final int OPEN = 12;
+
+    /** The number of pending items listed per row. The rest are only counted. */
+    private static final int WAITING = 3;
+
+    private static final Comparator<Line> LATEST_FIRST = Comparator.comparingInt(Line::lateBy)
+            .reversed()
+            .thenComparing(it -> it.initiative().name());
+
+    private final Timeline timeline;
+    private final CommunityCalendar calendar;
+
+    TimelinePage(Timeline timeline, CommunityCalendar calendar) {
+        this.timeline = timeline;
+        this.calendar = calendar;
+    }
+
+    @GetMapping("/cockpit")
+    String cockpit(
+            InitiativeFilterParams filterParams,
+            @RequestParam(required = false) @Nullable String after,
+            Model model) {
+        Filter filter = filterParams.toFilter();
+        PageOf<Line> page = timeline.page(filter, after, PageLimit.DEFAULT, WAITING);
+        List<Line> lines = page.items().stream().sorted(LATEST_FIRST).toList();
+        TimeAxis axis = new TimeAxis(Way.days(lines, calendar), calendar.today());
+        model.addAttribute("filter", filter);
+        model.addAttribute("filtered", !filter.equals(Filter.ALL));
+        model.addAttribute("statuses", InitiativeStatus.values());
+        model.addAttribute("phases", Phase.values());
+        List<Way> ways = lines.stream().map(it -> Way.of(it, axis, calendar)).toList();
+        model.addAttribute("ways", ways);
+        model.addAttribute("first", ways.stream().limit(OPEN).toList());
+        model.addAttribute("others", ways.stream().skip(OPEN).toList());
+        model.addAttribute(
+                "councils",
+                lines.stream()
+                        .map(Line::council)
+                        .filter(Objects::nonNull)
+                        .distinct()
+                        .toList());
+        model.addAttribute("ticks", axis.ticks());
+        model.addAttribute("todayAt", axis.at(calendar.today()));
+        model.addAttribute(
+                "lateOnes", lines.stream().filter(it -> it.lateBy() > 0).count());
+        model.addAttribute("next", page.next());
+        model.addAttribute("whole", after == null && page.next() == null);
+        return "dashboard/cockpit";
+    }
+}
