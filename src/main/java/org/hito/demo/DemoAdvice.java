@@ -24,8 +24,8 @@ import org.hito.council.session.SessionList;
 import org.hito.council.session.SessionMode;
 import org.hito.council.session.SessionSeat;
 import org.hito.council.session.TakeAttendance;
-import org.hito.demo.DatedActs.Act;
-import org.hito.demo.Story.Advice;
+import org.hito.demo.DatedActions.Action;
+import org.hito.demo.DemoStory.Advice;
 import org.hito.platform.CommunityCalendar;
 import org.hito.workflow.task.FormCommands;
 import org.springframework.context.annotation.Profile;
@@ -45,7 +45,7 @@ class DemoAdvice {
     private static final int NOTICE_DAYS = 18;
     private static final Duration PER_POINT = Duration.ofMinutes(30);
 
-    private final DemoActs acts;
+    private final DemoActionRunner acts;
     private final DemoMinutes minutes;
     private final Bodies bodies;
     private final SessionList sessions;
@@ -56,7 +56,7 @@ class DemoAdvice {
     private final CommunityCalendar calendar;
 
     DemoAdvice(
-            DemoActs acts,
+            DemoActionRunner acts,
             DemoMinutes minutes,
             Bodies bodies,
             SessionList sessions,
@@ -76,25 +76,25 @@ class DemoAdvice {
         this.calendar = calendar;
     }
 
-    Way of(Advice advice) {
+    Storyline of(Advice advice) {
         LocalDate held = weekday(advice.held());
         LocalDate next = weekday(advice.next());
-        return new DatedActs(
+        return new DatedActions(
                 acts,
                 List.of(
-                        new Act(DIRECTOR, held.minusDays(NOTICE_DAYS), () -> convene(advice, held)),
-                        new Act(SECRETARY, held, () -> hold(advice)),
-                        new Act(SECRETARY, held.plusDays(1), () -> writeMinutes(advice)),
-                        new Act(
+                        new Action(DIRECTOR, held.minusDays(NOTICE_DAYS), () -> convene(advice, held)),
+                        new Action(SECRETARY, held, () -> hold(advice)),
+                        new Action(SECRETARY, held.plusDays(1), () -> writeMinutes(advice)),
+                        new Action(
                                 PRESIDING,
                                 held.plusDays(2),
                                 () -> minutes.approve(council(advice), PRESIDING, advice.statement())),
-                        new Act(
+                        new Action(
                                 SECRETARY,
                                 held.plusDays(3),
                                 true,
                                 () -> minutes.close(council(advice), advice.statement())),
-                        new Act(DIRECTOR, next.minusDays(NOTICE_DAYS), () -> convene(advice, next))));
+                        new Action(DIRECTOR, next.minusDays(NOTICE_DAYS), () -> convene(advice, next))));
     }
 
     private static LocalDate weekday(LocalDate day) {

@@ -26,12 +26,12 @@ class DemoAnchors {
 
     void name(UUID initiative, ObjectNode data) {
         TaskForms.Handed handed = commands.form(NameAnchor.class, initiative);
-        meant(handed, ANCHOR, data, ANCHOR);
-        data.path(PULLS).forEach(it -> meant(handed, PULLS + "." + FIRM, (ObjectNode) it, FIRM));
+        resolveLabel(handed, ANCHOR, data, ANCHOR);
+        data.path(PULLS).forEach(it -> resolveLabel(handed, PULLS + "." + FIRM, (ObjectNode) it, FIRM));
         commands.submit(NameAnchor.class, initiative, data);
     }
 
-    private static void meant(TaskForms.Handed handed, String field, ObjectNode row, String key) {
+    private static void resolveLabel(TaskForms.Handed handed, String field, ObjectNode row, String key) {
         String label = row.path(key).asString();
         row.put(
                 key,

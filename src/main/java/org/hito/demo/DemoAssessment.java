@@ -6,7 +6,7 @@ import org.hito.assessment.answer.AddGapTodo;
 import org.hito.assessment.questionnaire.Questionnaires;
 import org.hito.command.Commands;
 import org.hito.command.Target;
-import org.hito.demo.DatedActs.Act;
+import org.hito.demo.DatedActions.Action;
 import org.springframework.context.annotation.Profile;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.stereotype.Component;
@@ -19,9 +19,9 @@ class DemoAssessment implements DemoFeature {
     private final Questionnaires questionnaires;
     private final Commands commands;
     private final DemoInitiatives initiatives;
-    private final DemoActs acts;
+    private final DemoActionRunner acts;
 
-    DemoAssessment(Questionnaires questionnaires, Commands commands, DemoInitiatives initiatives, DemoActs acts) {
+    DemoAssessment(Questionnaires questionnaires, Commands commands, DemoInitiatives initiatives, DemoActionRunner acts) {
         this.questionnaires = questionnaires;
         this.commands = commands;
         this.initiatives = initiatives;
@@ -29,13 +29,13 @@ class DemoAssessment implements DemoFeature {
     }
 
     @Override
-    public List<Act> acts(LocalDate today) {
+    public List<Action> acts(LocalDate today) {
         return List.of(
-                new Act(
+                new Action(
                         "admin",
                         today.minusDays(200),
                         () -> questionnaires.load(new ClassPathResource("questionnaires/example.yaml"))),
-                new Act("director", today.minusDays(6), this::assignGap));
+                new Action("director", today.minusDays(6), this::assignGap));
     }
 
     private void assignGap() {

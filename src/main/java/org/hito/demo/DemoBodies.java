@@ -21,10 +21,10 @@ import org.hito.council.body.Position;
 import org.hito.council.body.Seat;
 import org.hito.council.body.Sector;
 import org.hito.council.rule.CouncilRule;
-import org.hito.demo.DatedActs.Act;
-import org.hito.demo.Story.Council;
-import org.hito.demo.Story.SeatOf;
-import org.hito.demo.Story.StandIn;
+import org.hito.demo.DatedActions.Action;
+import org.hito.demo.DemoStory.Council;
+import org.hito.demo.DemoStory.SeatStory;
+import org.hito.demo.DemoStory.SubstituteStory;
 import org.hito.identity.community.DecideSettings;
 import org.hito.organisation.enrolment.RegionSetting;
 import org.jspecify.annotations.Nullable;
@@ -39,13 +39,13 @@ class DemoBodies {
 
     private static final String ADMIN = "admin";
 
-    private final DemoActs acts;
+    private final DemoActionRunner acts;
     private final Bodies bodies;
     private final AddBody addBody;
     private final Commands runner;
     private final DecideSettings settings;
 
-    DemoBodies(DemoActs acts, Bodies bodies, AddBody addBody, Commands runner, DecideSettings settings) {
+    DemoBodies(DemoActionRunner acts, Bodies bodies, AddBody addBody, Commands runner, DecideSettings settings) {
         this.acts = acts;
         this.bodies = bodies;
         this.addBody = addBody;
@@ -54,19 +54,19 @@ class DemoBodies {
     }
 
     /** Creates the promoter council and later adds its members' substitutes. */
-    Way council(Council told) {
-        List<Act> all = new ArrayList<>();
-        all.add(new Act(ADMIN, told.founded(), () -> {
+    Storyline council(Council told) {
+        List<Action> all = new ArrayList<>();
+        all.add(new Action(ADMIN, told.founded(), () -> {
             setRegion();
             add(BodyKind.PROMOTER_COUNCIL, told, null);
         }));
         told.seats().forEach(it -> {
-            StandIn substitute = it.substitute();
+            SubstituteStory substitute = it.substitute();
             if (substitute != null) {
-                all.add(new Act(ADMIN, substitute.since(), () -> standIn(it.institution(), substitute)));
+                all.add(new Action(ADMIN, substitute.since(), () -> addSubstitute(it.institution(), substitute)));
             }
         });
-        return new DatedActs(acts, all);
+        return new DatedActions(acts, all);
     }
 
     private void setRegion() {
@@ -90,7 +90,7 @@ class DemoBodies {
         told.seats().forEach(it -> seat(body, it, told.founded()));
     }
 
-    private void seat(UUID body, SeatOf seat, LocalDate since) {
+    private void seat(UUID body, SeatStory seat, LocalDate since) {
         Position position = Position.valueOf(seat.position());
         runner.run(
                 AddSeat.class,
@@ -102,7 +102,7 @@ class DemoBodies {
         runner.run(GiveSeat.class, Target.of(body).with("seat", id), new GiveSeat.Holder(seat.holder(), since, post));
     }
 
-    private void standIn(String institution, StandIn substitute) {
+    private void addSubstitute(String institution, SubstituteStory substitute) {
         UUID body = council();
         UUID seat = bodies.seats(body).stream()
                 .filter(it -> it.institution().equals(institution))

@@ -5,7 +5,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.hito.demo.DatedActs.Act;
+import org.hito.demo.DatedActions.Action;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.organisation.enrolment.Participation;
 import org.hito.organisation.register.ChangeOrganisation;
@@ -58,12 +58,12 @@ class DemoBusinessBase implements DemoFeature {
     }
 
     @Override
-    public List<Act> acts(LocalDate today) {
+    public List<Action> acts(LocalDate today) {
         return List.of(
-                new Act(BY, today.minusDays(201), this::addTaxIds),
-                new Act(BY, today.minusDays(200), this::defineCodes),
-                new Act(BY, today.minusDays(199), () -> load(today.minusDays(205), IntStream.range(0, 48), "")),
-                new Act(
+                new Action(BY, today.minusDays(201), this::addTaxIds),
+                new Action(BY, today.minusDays(200), this::defineCodes),
+                new Action(BY, today.minusDays(199), () -> load(today.minusDays(205), IntStream.range(0, 48), "")),
+                new Action(
                         BY,
                         today.minusDays(18),
                         () -> load(today.minusDays(22), IntStream.range(3, 55), "Iluminación Andina")));

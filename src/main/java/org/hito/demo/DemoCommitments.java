@@ -23,7 +23,7 @@ class DemoCommitments {
     }
 
     /** @param told the outcome, as answers to the form */
-    void tell(UUID initiative, String by, ObjectNode told) {
+    void recordOutcome(UUID initiative, String by, ObjectNode told) {
         UUID commitment = commitments.of(initiative).stream()
                 .filter(it -> it.by().name().equals(by))
                 .map(FollowedCommitment::id)

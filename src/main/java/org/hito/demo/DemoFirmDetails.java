@@ -3,7 +3,7 @@ package org.hito.demo;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
-import org.hito.demo.DatedActs.Act;
+import org.hito.demo.DatedActions.Action;
 import org.hito.organisation.activity.SetActivityCodes;
 import org.hito.organisation.contact.RecordContact;
 import org.hito.organisation.register.ActorRegister;
@@ -35,10 +35,10 @@ class DemoFirmDetails implements DemoFeature {
     }
 
     @Override
-    public List<Act> acts(LocalDate today) {
+    public List<Action> acts(LocalDate today) {
         Sample sample = texts.read("firm-details.json", today, Sample.class);
         return sample.firms().stream()
-                .map(it -> new Act("professional", sample.day(), () -> complete(sample, it)))
+                .map(it -> new Action("professional", sample.day(), () -> complete(sample, it)))
                 .toList();
     }
 

@@ -4,7 +4,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.hito.demo.DatedActs.Act;
+import org.hito.demo.DatedActions.Action;
 import org.hito.finance.contribution.Contributions;
 import org.hito.finance.contribution.RecordContribution;
 import org.hito.finance.contribution.RecordReceipt;
@@ -34,7 +34,7 @@ class DemoFunders implements DemoFeature {
     record Step(LocalDate day, String by, Kind kind, @Nullable String funder, ObjectNode data) {}
 
     private final DemoTexts texts;
-    private final DemoActs acts;
+    private final DemoActionRunner acts;
     private final DemoInitiatives initiatives;
     private final DemoProjects projects;
     private final Contributions contributions;
@@ -42,7 +42,7 @@ class DemoFunders implements DemoFeature {
 
     DemoFunders(
             DemoTexts texts,
-            DemoActs acts,
+            DemoActionRunner acts,
             DemoInitiatives initiatives,
             DemoProjects projects,
             Contributions contributions,
@@ -56,10 +56,10 @@ class DemoFunders implements DemoFeature {
     }
 
     @Override
-    public List<Act> acts(LocalDate today) {
+    public List<Action> acts(LocalDate today) {
         return Stream.of(texts.read("funders.json", today, Sample[].class))
                 .flatMap(
-                        sample -> sample.steps().stream().map(it -> new Act(it.by(), it.day(), () -> play(sample, it))))
+                        sample -> sample.steps().stream().map(it -> new Action(it.by(), it.day(), () -> play(sample, it))))
                 .toList();
     }
 

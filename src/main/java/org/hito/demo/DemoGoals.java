@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.hito.command.Target;
-import org.hito.demo.DatedActs.Act;
+import org.hito.demo.DatedActions.Action;
 import org.hito.operation.goal.AddGoal;
 import org.hito.operation.goal.Goal;
 import org.hito.operation.goal.GoalSubject;
@@ -44,12 +44,12 @@ class DemoGoals implements DemoFeature {
     }
 
     @Override
-    public List<Act> acts(LocalDate today) {
+    public List<Action> acts(LocalDate today) {
         Sample sample = texts.read("goals.json", today, Sample.class);
         return List.of(
-                new Act("secretary", sample.added(), () -> sample.goals()
+                new Action("secretary", sample.added(), () -> sample.goals()
                         .forEach(it -> commands.submit(AddGoal.class, Target.NONE, it.data()))),
-                new Act("professional", sample.linked(), () -> link(sample)));
+                new Action("professional", sample.linked(), () -> link(sample)));
     }
 
     private void link(Sample sample) {

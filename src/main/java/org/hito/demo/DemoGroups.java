@@ -2,8 +2,8 @@ package org.hito.demo;
 
 import java.util.List;
 import java.util.UUID;
-import org.hito.demo.DatedActs.Act;
-import org.hito.demo.Story.Gathering;
+import org.hito.demo.DatedActions.Action;
+import org.hito.demo.DemoStory.WorkingGroupStory;
 import org.hito.project.group.FormWorkingGroup;
 import org.hito.project.register.WorkingGroup;
 import org.hito.project.register.WorkingGroups;
@@ -18,14 +18,14 @@ import tools.jackson.databind.node.ObjectNode;
 @Profile("demo")
 class DemoGroups {
 
-    private final DemoActs acts;
+    private final DemoActionRunner acts;
     private final DemoInitiatives initiatives;
     private final FormCommands commands;
     private final WorkingGroups groups;
     private final JsonMapper json;
 
     DemoGroups(
-            DemoActs acts, DemoInitiatives initiatives, FormCommands commands, WorkingGroups groups, JsonMapper json) {
+            DemoActionRunner acts, DemoInitiatives initiatives, FormCommands commands, WorkingGroups groups, JsonMapper json) {
         this.acts = acts;
         this.initiatives = initiatives;
         this.commands = commands;
@@ -33,11 +33,11 @@ class DemoGroups {
         this.json = json;
     }
 
-    Way of(List<Gathering> gatherings) {
-        return new DatedActs(
+    Storyline of(List<WorkingGroupStory> gatherings) {
+        return new DatedActions(
                 acts,
                 gatherings.stream()
-                        .map(it -> new Act(
+                        .map(it -> new Action(
                                 it.by(),
                                 it.day(),
                                 () -> commands.submit(
@@ -45,7 +45,7 @@ class DemoGroups {
                         .toList());
     }
 
-    private ObjectNode answers(Gathering told) {
+    private ObjectNode answers(WorkingGroupStory told) {
         ObjectNode data = json.createObjectNode().put("theme", told.theme()).put("purpose", told.purpose());
         data.set(
                 "members",

@@ -17,12 +17,12 @@ class DemoInitiatives {
 
     private static final String DIRECTOR = "director";
 
-    private final DemoActs acts;
+    private final DemoActionRunner acts;
     private final CurrentActor currentActor;
     private final InitiativeList list;
     private final Map<String, UUID> ids = new HashMap<>();
 
-    DemoInitiatives(DemoActs acts, CurrentActor currentActor, InitiativeList list) {
+    DemoInitiatives(DemoActionRunner acts, CurrentActor currentActor, InitiativeList list) {
         this.acts = acts;
         this.currentActor = currentActor;
         this.list = list;

@@ -3,7 +3,7 @@ package org.hito.demo;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
-import org.hito.demo.DatedActs.Act;
+import org.hito.demo.DatedActions.Action;
 import org.hito.workflow.task.FormCommands;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
@@ -19,11 +19,11 @@ class DemoLetters implements DemoFeature {
     record Sample(String initiative, List<ObjectNode> letters) {}
 
     private final DemoTexts texts;
-    private final DemoActs acts;
+    private final DemoActionRunner acts;
     private final DemoInitiatives initiatives;
     private final FormCommands commands;
 
-    DemoLetters(DemoTexts texts, DemoActs acts, DemoInitiatives initiatives, FormCommands commands) {
+    DemoLetters(DemoTexts texts, DemoActionRunner acts, DemoInitiatives initiatives, FormCommands commands) {
         this.texts = texts;
         this.acts = acts;
         this.initiatives = initiatives;
@@ -31,10 +31,10 @@ class DemoLetters implements DemoFeature {
     }
 
     @Override
-    public List<Act> acts(LocalDate today) {
+    public List<Action> acts(LocalDate today) {
         Sample sample = texts.read("letters.json", today, Sample.class);
         return sample.letters().stream()
-                .map(it -> new Act(
+                .map(it -> new Action(
                         "secretary",
                         LocalDate.parse(it.path("day").asString()),
                         () -> file(initiatives.named(sample.initiative()), it)))

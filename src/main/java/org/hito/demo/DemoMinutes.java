@@ -18,11 +18,11 @@ class DemoMinutes {
     private static final String PASSWORD = "hito-demo";
     private static final String SECRETARY = "secretary";
 
-    private final DemoActs acts;
+    private final DemoActionRunner acts;
     private final MinutesList list;
     private final Commands runner;
 
-    DemoMinutes(DemoActs acts, MinutesList list, Commands runner) {
+    DemoMinutes(DemoActionRunner acts, MinutesList list, Commands runner) {
         this.acts = acts;
         this.list = list;
         this.runner = runner;

@@ -1,7 +1,7 @@
 package org.hito.demo;
 
 import java.util.UUID;
-import org.hito.demo.Story.StockAct;
+import org.hito.demo.DemoStory.OperationStep;
 import org.hito.firms.network.FirmNetwork;
 import org.hito.firms.network.FirmNetworks;
 import org.hito.firms.network.FoundNetwork;
@@ -25,23 +25,23 @@ class DemoNetworks {
     private static final String FIRMS = "firms";
     private static final String DAY = "day";
 
-    private final DemoActs acts;
+    private final DemoActionRunner acts;
     private final FirmNetworks networks;
     private final FormCommands commands;
 
-    DemoNetworks(DemoActs acts, FirmNetworks networks, FormCommands commands) {
+    DemoNetworks(DemoActionRunner acts, FirmNetworks networks, FormCommands commands) {
         this.acts = acts;
         this.networks = networks;
         this.commands = commands;
     }
 
     /** The story refers to firms and the network by name. */
-    void act(UUID initiative, StockAct it) {
+    void act(UUID initiative, OperationStep it) {
         ObjectNode data = it.data();
         if (it.what().equals("network")) {
             data.put("foundedOn", it.day().toString());
             commands.submit(
-                    FoundNetwork.class, initiative, named(commands.form(FoundNetwork.class, initiative), data, FIRMS));
+                    FoundNetwork.class, initiative, resolveLabels(commands.form(FoundNetwork.class, initiative), data, FIRMS));
             return;
         }
         UUID network = networks.of(initiative).stream()
@@ -53,12 +53,12 @@ class DemoNetworks {
         switch (it.what()) {
             case "network-join" ->
                 commands.submit(
-                        JoinNetwork.class, network, named(commands.form(JoinNetwork.class, network), data, FIRM));
+                        JoinNetwork.class, network, resolveLabels(commands.form(JoinNetwork.class, network), data, FIRM));
             case "network-leave" ->
                 commands.submit(
-                        LeaveNetwork.class, network, named(commands.form(LeaveNetwork.class, network), data, FIRM));
+                        LeaveNetwork.class, network, resolveLabels(commands.form(LeaveNetwork.class, network), data, FIRM));
             default -> {
-                ObjectNode told = named(commands.form(RecordNetworkEvent.class, network), data, FIRMS);
+                ObjectNode told = resolveLabels(commands.form(RecordNetworkEvent.class, network), data, FIRMS);
                 commands.submit(RecordNetworkEvent.class, network, (ObjectNode) acts.withEvidence(
                         told,
                         initiative,
@@ -68,7 +68,7 @@ class DemoNetworks {
     }
 
     /** Replaces the labels in a field with the values of the matching options. */
-    private static ObjectNode named(TaskForms.Handed handed, ObjectNode data, String field) {
+    private static ObjectNode resolveLabels(TaskForms.Handed handed, ObjectNode data, String field) {
         if (data.get(field) instanceof ArrayNode labels) {
             ArrayNode values = data.arrayNode();
             labels.forEach(it -> values.add(value(handed, field, it.asString())));

@@ -19,7 +19,7 @@ class DemoProgress {
         all = Math.max(1, things);
     }
 
-    void happened(int things) {
+    void advance(int things) {
         left.addAndGet(-things);
     }
 

@@ -10,8 +10,8 @@ import org.hito.command.Commands;
 import org.hito.command.ReasonRequest;
 import org.hito.command.Target;
 import org.hito.council.advisory.CloseConsultation;
-import org.hito.demo.Story.Decided;
-import org.hito.demo.Story.Venture;
+import org.hito.demo.DemoStory.GateChoice;
+import org.hito.demo.DemoStory.ProjectStory;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.project.proposal.ProposeProjectStart;
@@ -40,7 +40,7 @@ class DemoProjects {
     private static final Set<String> GATES = Set.of("decide-gate", "decide-unmet");
     private static final Set<String> ONLY_BEFORE_A_GATE = Set.of("resume-project", "decide-gate", "decide-unmet");
 
-    private final DemoActs acts;
+    private final DemoActionRunner acts;
     private final DemoTexts texts;
     private final FormCommands commands;
     private final InboxTasks tasks;
@@ -54,7 +54,7 @@ class DemoProjects {
     private final JsonMapper json;
 
     DemoProjects(
-            DemoActs acts,
+            DemoActionRunner acts,
             DemoTexts texts,
             FormCommands commands,
             InboxTasks tasks,
@@ -80,67 +80,67 @@ class DemoProjects {
         this.json = json;
     }
 
-    Way of(Venture venture) {
-        return new Told(venture);
+    Storyline of(ProjectStory projectStory) {
+        return new ProjectStoryline(projectStory);
     }
 
     /** Plays the proposal, then the work and the decision for each gate. */
-    private class Told implements Way {
+    private class ProjectStoryline implements Storyline {
 
-        private final Venture venture;
+        private final ProjectStory projectStory;
 
-        Told(Venture venture) {
-            this.venture = venture;
+        ProjectStoryline(ProjectStory projectStory) {
+            this.projectStory = projectStory;
         }
 
         @Override
         public int length() {
-            return 2 + venture.gates().size();
+            return 2 + projectStory.gates().size();
         }
 
         @Override
-        public Due first() {
-            return new Due(acts.on(venture.day(), venture.by()), 0, 0);
+        public NextStep first() {
+            return new NextStep(acts.timeOn(projectStory.day(), projectStory.by()), 0, 0);
         }
 
         @Override
-        public @Nullable Due goOn(Due due) {
-            UUID initiative = initiatives.named(venture.initiative());
-            if (due.step() == 0) {
-                propose(venture, initiative);
-                return in(venture.every(), 1);
+        public @Nullable NextStep advance(NextStep nextStep) {
+            UUID initiative = initiatives.named(projectStory.initiative());
+            if (nextStep.step() == 0) {
+                propose(projectStory, initiative);
+                return in(projectStory.every(), 1);
             }
-            UUID project = named(initiative, venture.proposal().path("name").asString());
-            int decided = due.step() - 1;
+            UUID project = named(initiative, projectStory.proposal().path("name").asString());
+            int decided = nextStep.step() - 1;
             Optional<TaskRow> open = open(initiative, project).findFirst();
             if (open.isEmpty()
-                    || decided == venture.gates().size()
+                    || decided == projectStory.gates().size()
                             && ONLY_BEFORE_A_GATE.contains(open.get().kebab())) {
                 return null;
             }
             TaskRow task = open.get();
             boolean gate = GATES.contains(task.kebab());
-            work(venture, task, project, gate ? venture.gates().get(decided) : null);
+            work(projectStory, task, project, gate ? projectStory.gates().get(decided) : null);
             boolean asked = open(initiative, project).anyMatch(it -> ASKED.contains(it.kebab()));
-            return in(asked ? DAYS_TO_ANSWER : venture.every(), gate ? due.step() + 1 : due.step());
+            return in(asked ? DAYS_TO_ANSWER : projectStory.every(), gate ? nextStep.step() + 1 : nextStep.step());
         }
 
-        private Due in(int days, int step) {
-            return new Due(acts.on(acts.today().plusDays(days), venture.by()), step, 0);
+        private NextStep in(int days, int step) {
+            return new NextStep(acts.timeOn(acts.today().plusDays(days), projectStory.by()), step, 0);
         }
     }
 
-    private void propose(Venture venture, UUID initiative) {
-        ObjectNode told = texts.answers(PROPOSE, Map.of(PROPOSE, venture.proposal()), venture.words(), acts.today());
+    private void propose(ProjectStory projectStory, UUID initiative) {
+        ObjectNode told = texts.answers(PROPOSE, Map.of(PROPOSE, projectStory.proposal()), projectStory.words(), acts.today());
         if (told.has(GROUP)) {
             told.put(GROUP, groups.id(initiative, told.path(GROUP).asString()).toString());
         }
-        acts.run(venture.by(), () -> commands.submit(ProposeProjectStart.class, initiative, told));
+        acts.run(projectStory.by(), () -> commands.submit(ProposeProjectStart.class, initiative, told));
     }
 
-    /** @param decided the gate decision, or null if the task is not a gate review */
-    private void work(Venture venture, TaskRow task, UUID project, @Nullable Decided decided) {
-        UUID initiative = initiatives.named(venture.initiative());
+    /** @param gateChoice the gate decision, or null if the task is not a gate review */
+    private void work(ProjectStory projectStory, TaskRow task, UUID project, @Nullable GateChoice gateChoice) {
+        UUID initiative = initiatives.named(projectStory.initiative());
         switch (task.kebab()) {
             case OPINION ->
                 acts.run(
@@ -150,31 +150,31 @@ class DemoProjects {
                                 Target.of(UUID.fromString(task.businessKey())),
                                 ReasonRequest.of("Ya se oyó a quienes conocen el tema de cerca.")));
             case DemoVotes.TASK -> {
-                if (venture.votes() != null) {
-                    venture.votes().forEach(it -> votes.cast(initiative, project, it));
+                if (projectStory.votes() != null) {
+                    projectStory.votes().forEach(it -> votes.cast(initiative, project, it));
                 }
             }
             default ->
                 acts.complete(
-                        decided == null ? DIRECTOR : decider(project),
+                        gateChoice == null ? DIRECTOR : decider(project),
                         initiative,
                         task.id(),
                         task.form(),
-                        decided == null ? told(venture) : Map.of(task.form(), answer(decided)),
-                        venture.words());
+                        gateChoice == null ? answersOf(projectStory) : Map.of(task.form(), answer(gateChoice)),
+                        projectStory.words());
         }
     }
 
-    private static Map<String, ObjectNode> told(Venture venture) {
-        return venture.data() == null ? Map.of() : venture.data();
+    private static Map<String, ObjectNode> answersOf(ProjectStory projectStory) {
+        return projectStory.data() == null ? Map.of() : projectStory.data();
     }
 
-    private ObjectNode answer(Decided decided) {
+    private ObjectNode answer(GateChoice gateChoice) {
         ObjectNode answer =
-                json.createObjectNode().put("decision", decided.decision()).put("grounds", decided.grounds());
-        return decided.until() == null
+                json.createObjectNode().put("decision", gateChoice.decision()).put("grounds", gateChoice.grounds());
+        return gateChoice.until() == null
                 ? answer
-                : answer.put("until", decided.until().toString());
+                : answer.put("until", gateChoice.until().toString());
     }
 
     /** Not always the director, because the community may require separation of duties at gates. */

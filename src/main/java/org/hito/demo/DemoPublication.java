@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.command.Commands;
 import org.hito.command.Target;
-import org.hito.demo.DatedActs.Act;
-import org.hito.demo.Story.Spoken;
-import org.hito.demo.Story.Telling;
+import org.hito.demo.DatedActions.Action;
+import org.hito.demo.DemoStory.CommunicationStory;
+import org.hito.demo.DemoStory.PublicationStory;
 import org.hito.operation.outreach.RecordCommunication;
 import org.hito.publication.version.PageVersion;
 import org.hito.publication.version.PreparePage;
@@ -26,34 +26,34 @@ class DemoPublication {
     private static final String APPROVE = "approve-publication";
     private static final String FIGURES = "figures";
 
-    private final DemoActs acts;
+    private final DemoActionRunner acts;
     private final DemoInitiatives initiatives;
     private final FormCommands commands;
     private final Commands runner;
 
-    DemoPublication(DemoActs acts, DemoInitiatives initiatives, FormCommands commands, Commands runner) {
+    DemoPublication(DemoActionRunner acts, DemoInitiatives initiatives, FormCommands commands, Commands runner) {
         this.acts = acts;
         this.initiatives = initiatives;
         this.commands = commands;
         this.runner = runner;
     }
 
-    Way of(Telling told) {
-        List<Act> all = new ArrayList<>();
-        told.before().forEach(it -> all.add(new Act(it.by(), it.day(), () -> spoken(told.initiative(), it))));
-        all.add(new Act(told.by(), told.day(), () -> submitted(told)));
-        all.add(new Act(told.approvedBy(), told.day().plusDays(1), () -> approved(told)));
-        return new DatedActs(acts, all);
+    Storyline of(PublicationStory told) {
+        List<Action> all = new ArrayList<>();
+        told.before().forEach(it -> all.add(new Action(it.by(), it.day(), () -> recordCommunication(told.initiative(), it))));
+        all.add(new Action(told.by(), told.day(), () -> submit(told)));
+        all.add(new Action(told.approvedBy(), told.day().plusDays(1), () -> approve(told)));
+        return new DatedActions(acts, all);
     }
 
-    private void spoken(String initiative, Spoken it) {
+    private void recordCommunication(String initiative, CommunicationStory it) {
         commands.submit(
                 RecordCommunication.class,
                 initiatives.named(initiative),
                 it.data().deepCopy().put("day", it.day().toString()));
     }
 
-    private void submitted(Telling told) {
+    private void submit(PublicationStory told) {
         UUID initiative = initiatives.named(told.initiative());
         ObjectNode data = told.data().deepCopy();
         data.set(FIGURES, commands.form(PreparePage.class, initiative).initial().get(FIGURES));
@@ -61,7 +61,7 @@ class DemoPublication {
         runner.run(SubmitPage.class, Target.of(initiative).with("number", made.number()));
     }
 
-    private void approved(Telling told) {
+    private void approve(PublicationStory told) {
         UUID initiative = initiatives.named(told.initiative());
         acts.open(told.approvedBy(), initiative).stream()
                 .filter(it -> it.definition().equals(APPROVE))

@@ -2,7 +2,7 @@ package org.hito.demo;
 
 import java.time.LocalDate;
 import java.util.List;
-import org.hito.demo.DatedActs.Act;
+import org.hito.demo.DatedActions.Action;
 import org.hito.workflow.task.FormCommands;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
@@ -26,11 +26,11 @@ class DemoReportComments implements DemoFeature {
     }
 
     @Override
-    public List<Act> acts(LocalDate today) {
+    public List<Action> acts(LocalDate today) {
         Sample sample = texts.read("report-comment.json", today, Sample.class);
         LocalDate day = today.minusDays(3);
         ObjectNode comment = sample.comment().put("day", day.toString());
-        return List.of(new Act(
+        return List.of(new Action(
                 "director",
                 day,
                 () -> commands.submit("write-report-comment", initiatives.named(sample.initiative()), comment)));

@@ -4,7 +4,7 @@ import java.time.LocalDate;
 import java.util.List;
 import org.hito.command.Commands;
 import org.hito.command.Target;
-import org.hito.demo.DatedActs.Act;
+import org.hito.demo.DatedActions.Action;
 import org.hito.platform.PageLimit;
 import org.hito.request.StartRequest;
 import org.hito.workflow.engine.StartableProcesses;
@@ -47,15 +47,15 @@ class DemoRequests implements DemoFeature {
 
     /** Nothing if a folder of regional models has replaced the {@linkplain DemoRelease first release}. */
     @Override
-    public List<Act> acts(LocalDate today) {
+    public List<Action> acts(LocalDate today) {
         if (processes.active().stream()
                 .noneMatch(it -> it.key().equals(TYPE) && it.form().equals("ask-trip"))) {
             return List.of();
         }
         Sample sample = texts.read("request.json", today, Sample.class);
         return List.of(
-                new Act("professional", sample.asked(), () -> ask(sample)),
-                new Act("director", sample.reviewed(), () -> review(sample)));
+                new Action("professional", sample.asked(), () -> ask(sample)),
+                new Action("director", sample.reviewed(), () -> review(sample)));
     }
 
     private void ask(Sample sample) {

@@ -6,9 +6,9 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.command.Commands;
 import org.hito.command.Target;
-import org.hito.demo.DatedActs.Act;
-import org.hito.demo.Story.Cast;
-import org.hito.demo.Story.Finding;
+import org.hito.demo.DatedActions.Action;
+import org.hito.demo.DemoStory.StoryBallot;
+import org.hito.demo.DemoStory.ResultStep;
 import org.hito.results.change.ChangeBaseline;
 import org.hito.results.design.DesignEvaluation;
 import org.hito.results.importing.RecordLines;
@@ -27,8 +27,8 @@ import tools.jackson.databind.node.ObjectNode;
 @Profile("demo")
 class DemoResults {
 
-    private final DemoActs acts;
-    private final DemoActors actors;
+    private final DemoActionRunner acts;
+    private final DemoOrganisations actors;
     private final DemoInitiatives initiatives;
     private final Indicators indicators;
     private final FormCommands commands;
@@ -36,8 +36,8 @@ class DemoResults {
     private final DemoVotes votes;
 
     DemoResults(
-            DemoActs acts,
-            DemoActors actors,
+            DemoActionRunner acts,
+            DemoOrganisations actors,
             DemoInitiatives initiatives,
             Indicators indicators,
             FormCommands commands,
@@ -52,45 +52,45 @@ class DemoResults {
         this.votes = votes;
     }
 
-    Way of(List<Finding> findings) {
-        List<Act> all = new ArrayList<>();
+    Storyline of(List<ResultStep> findings) {
+        List<Action> all = new ArrayList<>();
         findings.forEach(it -> {
-            all.add(new Act(it.by(), it.day(), () -> act(it, initiatives.named(it.initiative()))));
-            List<Cast> casts = it.votes();
+            all.add(new Action(it.by(), it.day(), () -> act(it, initiatives.named(it.initiative()))));
+            List<StoryBallot> casts = it.votes();
             if (casts != null) {
-                all.add(new Act(it.by(), it.day().plusDays(1), () -> decide(casts, it.initiative())));
+                all.add(new Action(it.by(), it.day().plusDays(1), () -> decide(casts, it.initiative())));
             }
         });
-        return new DatedActs(acts, all);
+        return new DatedActions(acts, all);
     }
 
-    private void act(Finding it, UUID initiative) {
+    private void act(ResultStep it, UUID initiative) {
         switch (it.what()) {
-            case "register" -> actors.bring();
+            case "register" -> actors.importFile();
             case "firms" ->
                 runner.run(RecordLines.class, Target.of(initiative), new RecordLines.SentLines(text(it), null));
             case "indicator" -> commands.submit(DefineIndicator.class, initiative, it.data());
             case "design" -> commands.submit(DesignEvaluation.class, initiative, it.data());
             case "targets" -> commands.submit(AddTargets.class, named(initiative, it), it.data());
-            case "measurement" -> measured(initiative, it);
+            case "measurement" -> recordMeasurement(initiative, it);
             case "change" -> commands.submit(ChangeBaseline.class, named(initiative, it), it.data());
             default -> throw new IllegalStateException("The demonstration knows no finding " + it.what());
         }
     }
 
-    private void decide(List<Cast> casts, String initiative) {
+    private void decide(List<StoryBallot> casts, String initiative) {
         casts.forEach(it -> votes.cast(initiatives.named(initiative), null, it));
     }
 
     /** Returns one CSV line per firm. */
-    private static String text(Finding it) {
+    private static String text(ResultStep it) {
         return it.data().properties().stream()
                 .map(firm -> "%s;%s;%s;;%s"
                         .formatted(it.of(), it.day(), firm.getValue().asString(), firm.getKey()))
                 .collect(Collectors.joining("\n"));
     }
 
-    private void measured(UUID initiative, Finding it) {
+    private void recordMeasurement(UUID initiative, ResultStep it) {
         UUID indicator = named(initiative, it);
         ObjectNode data = (ObjectNode) acts.withEvidence(
                 it.data(),
@@ -100,7 +100,7 @@ class DemoResults {
                 RecordMeasurement.class, indicator, data.put("day", it.day().toString()));
     }
 
-    private UUID named(UUID initiative, Finding it) {
+    private UUID named(UUID initiative, ResultStep it) {
         return indicators.of(initiative).stream()
                 .filter(found -> found.name().equals(it.of()))
                 .map(Indicator::id)

@@ -22,39 +22,39 @@ import org.springframework.stereotype.Component;
 class DemoSeeding implements ApplicationRunner {
 
     private final DemoTexts texts;
-    private final DemoCalendar calendar;
-    private final DemoParts parts;
+    private final DemoScheduler calendar;
+    private final DemoStateTable parts;
     private final DemoProgress progress;
     private final DemoBodies bodies;
-    private final DemoLife life;
+    private final DemoLifecycle life;
     private final DemoResults results;
     private final DemoSession session;
     private final DemoAdvice advice;
-    private final DemoStock stock;
+    private final DemoOperations stock;
     private final DemoGroups groups;
     private final DemoProjects projects;
     private final DemoPublication publication;
     private final Map<String, DemoFeature> features;
-    private final DemoActs acts;
+    private final DemoActionRunner acts;
     private final MovableClock clock;
     private final ZoneId zone;
 
     DemoSeeding(
             DemoTexts texts,
-            DemoCalendar calendar,
-            DemoParts parts,
+            DemoScheduler calendar,
+            DemoStateTable parts,
             DemoProgress progress,
             DemoBodies bodies,
-            DemoLife life,
+            DemoLifecycle life,
             DemoResults results,
             DemoSession session,
             DemoAdvice advice,
-            DemoStock stock,
+            DemoOperations stock,
             DemoGroups groups,
             DemoProjects projects,
             DemoPublication publication,
             Map<String, DemoFeature> features,
-            DemoActs acts,
+            DemoActionRunner acts,
             MovableClock clock,
             @Value("${hito.zone}") ZoneId zone) {
         this.texts = texts;
@@ -78,11 +78,11 @@ class DemoSeeding implements ApplicationRunner {
 
     @Override
     public void run(ApplicationArguments arguments) {
-        if (!parts.whole()) {
+        if (!parts.isComplete()) {
             Instant now = clock.instant();
             LocalDate today = LocalDate.ofInstant(now, zone);
             try {
-                calendar.play(ways(texts.story(today), today), now);
+                calendar.play(storylines(texts.story(today), today), now);
             } finally {
                 clock.release();
             }
@@ -95,24 +95,24 @@ class DemoSeeding implements ApplicationRunner {
      * Returns all storylines. Steps due at the same moment run in this order. The text before the colon in a key names the
      * part that earlier versions created.
      */
-    private Map<String, Way> ways(Story story, LocalDate today) {
-        Map<String, Way> ways = new LinkedHashMap<>();
-        ways.put("council:", bodies.council(story.body()));
-        story.initiatives().forEach(it -> {
+    private Map<String, Storyline> storylines(DemoStory demoStory, LocalDate today) {
+        Map<String, Storyline> ways = new LinkedHashMap<>();
+        ways.put("council:", bodies.council(demoStory.body()));
+        demoStory.initiatives().forEach(it -> {
             ways.put(it.key() + ":", life.until(today, it));
             if (it.after() != null) {
                 ways.put("session:" + it.key(), life.after(it, it.after()));
             }
         });
-        ways.put("energia:results", results.of(story.results()));
-        ways.put("session:", session.of(story));
-        ways.put("stock:", stock.of(story.stock()));
-        ways.put("projects:groups", groups.of(story.groups()));
-        story.projects()
+        ways.put("energia:results", results.of(demoStory.results()));
+        ways.put("session:", session.of(demoStory));
+        ways.put("stock:", stock.of(demoStory.stock()));
+        ways.put("projects:groups", groups.of(demoStory.groups()));
+        demoStory.projects()
                 .forEach(it -> ways.put("projects:" + it.proposal().path("name").asString(), projects.of(it)));
-        ways.put("projects:publication", publication.of(story.telling()));
-        ways.put("session:advice", advice.of(story.advice()));
-        features.forEach((name, feature) -> ways.put("projects:" + name, new DatedActs(acts, feature.acts(today))));
+        ways.put("projects:publication", publication.of(demoStory.telling()));
+        ways.put("session:advice", advice.of(demoStory.advice()));
+        features.forEach((name, feature) -> ways.put("projects:" + name, new DatedActions(acts, feature.acts(today))));
         return ways;
     }
 }

@@ -33,10 +33,10 @@ import org.hito.council.session.SessionMode;
 import org.hito.council.session.SessionSeat;
 import org.hito.council.session.ShowHands;
 import org.hito.council.session.TakeAttendance;
-import org.hito.demo.Story.Cast;
-import org.hito.demo.Story.Life;
-import org.hito.demo.Story.Point;
-import org.hito.demo.Story.Sitting;
+import org.hito.demo.DemoStory.StoryBallot;
+import org.hito.demo.DemoStory.InitiativeStory;
+import org.hito.demo.DemoStory.Point;
+import org.hito.demo.DemoStory.SessionStory;
 import org.hito.identity.erasure.ErasablePeople.Due;
 import org.hito.platform.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
@@ -55,7 +55,7 @@ class DemoSession {
     private static final int MINUTES_CLOSED = 3;
     private static final String SECRETARY = "secretary";
 
-    private final DemoActs acts;
+    private final DemoActionRunner acts;
     private final DemoMinutes minutes;
     private final RoundList rounds;
     private final DemoBodies bodies;
@@ -72,7 +72,7 @@ class DemoSession {
     private final CommunityCalendar calendar;
 
     DemoSession(
-            DemoActs acts,
+            DemoActionRunner acts,
             DemoMinutes minutes,
             RoundList rounds,
             DemoBodies bodies,
@@ -104,18 +104,18 @@ class DemoSession {
         this.calendar = calendar;
     }
 
-    Way of(Story story) {
-        return new Told(story);
+    Storyline of(DemoStory demoStory) {
+        return new SessionStoryline(demoStory);
     }
 
-    private class Told implements Way {
+    private class SessionStoryline implements Storyline {
 
-        private final Story story;
-        private final Sitting told;
+        private final DemoStory demoStory;
+        private final SessionStory told;
 
-        Told(Story story) {
-            this.story = story;
-            this.told = story.session();
+        SessionStoryline(DemoStory demoStory) {
+            this.demoStory = demoStory;
+            this.told = demoStory.session();
         }
 
         @Override
@@ -124,18 +124,18 @@ class DemoSession {
         }
 
         @Override
-        public Due first() {
-            return new Due(acts.on(told.convened(), SECRETARY), 0, 0);
+        public NextStep first() {
+            return new NextStep(acts.timeOn(told.convened(), SECRETARY), 0, 0);
         }
 
         @Override
-        public @Nullable Due goOn(Due due) {
-            return switch (due.step()) {
-                case 0 -> new Due(acts.as(SECRETARY, () -> convene(told, agenda(story))), 1, 0);
-                case 1 -> new Due(hold(told).plus(Duration.ofDays(1)), 2, 0);
+        public @Nullable NextStep advance(NextStep nextStep) {
+            return switch (nextStep.step()) {
+                case 0 -> new NextStep(acts.as(SECRETARY, () -> convene(told, agenda(demoStory))), 1, 0);
+                case 1 -> new NextStep(hold(told).plus(Duration.ofDays(1)), 2, 0);
                 case 2 -> {
                     minutes.approve(bodies.council(), "chair", told.statement());
-                    yield new Due(acts.last().plus(UNTIL_SIGNED), MINUTES_CLOSED, 0);
+                    yield new NextStep(acts.last().plus(UNTIL_SIGNED), MINUTES_CLOSED, 0);
                 }
                 default -> {
                     minutes.close(bodies.council(), told.statement());
@@ -146,24 +146,24 @@ class DemoSession {
 
         /** Closing the minutes needs its own transaction: they refer to a checkpoint, which signs only committed entries. */
         @Override
-        public boolean alone(Due due) {
-            return due.step() == MINUTES_CLOSED;
+        public boolean needsOwnTransaction(NextStep nextStep) {
+            return nextStep.step() == MINUTES_CLOSED;
         }
     }
 
     /** Returns the council's pending matters for the initiatives that the story lists, in the story's order. */
-    private List<Item> agenda(Story story) {
-        Map<String, String> names = story.initiatives().stream()
+    private List<Item> agenda(DemoStory demoStory) {
+        Map<String, String> names = demoStory.initiatives().stream()
                 .collect(Collectors.toMap(
-                        Life::key, it -> it.registration().path("name").asString()));
-        return story.session().points().stream()
+                        InitiativeStory::key, it -> it.registration().path("name").asString()));
+        return demoStory.session().points().stream()
                 .map(it -> initiatives.named(Objects.requireNonNull(names.get(it.initiative()))))
                 .map(it -> items.waiting(bodies.council(), List.of(it)).get(0))
                 .toList();
     }
 
     /** @return the session's end time */
-    private Instant hold(Sitting told) {
+    private Instant hold(SessionStory told) {
         Session session =
                 acts.as(SECRETARY, () -> sessions.page(new SessionList.Filter(bodies.council(), null), null, 1)
                         .items()
@@ -171,7 +171,7 @@ class DemoSession {
         List<SessionSeat> seats = attendance.seats(session);
         Instant now = session.planned();
         for (AgendaPoint point : session.agenda()) {
-            treat(session, point, told.points().get(point.number() - 1), seats, now);
+            handleAgendaItem(session, point, told.points().get(point.number() - 1), seats, now);
             now = now.plus(A_POINT);
         }
         acts.run(SECRETARY, now, () -> runner.run(CloseSession.class, Target.of(session.id()), SessionTextRequest.NONE));
@@ -179,7 +179,7 @@ class DemoSession {
     }
 
     /** @return the session's planned start time */
-    private Instant convene(Sitting told, List<Item> agenda) {
+    private Instant convene(SessionStory told, List<Item> agenda) {
         UUID council = bodies.council();
         Instant planned = calendar.at(notice.firstDay(councils.get(council).rule()), BEGIN);
         convene.execute(new ConveneSession.Plan(
@@ -199,7 +199,7 @@ class DemoSession {
      * Records arrivals and departures, then the votes: on the member's own device if the story says so, otherwise by show of
      * hands.
      */
-    private void treat(Session session, AgendaPoint at, Point point, List<SessionSeat> seats, Instant begin) {
+    private void handleAgendaItem(Session session, AgendaPoint at, Point point, List<SessionSeat> seats, Instant begin) {
         UUID id = session.id();
         Map<UUID, AttendanceMode> moves = new HashMap<>();
         point.attendance().forEach((member, mode) -> moves.put(seat(seats, member), mode));
@@ -226,12 +226,12 @@ class DemoSession {
                     now,
                     () -> runner.run(Recuse.class, Target.of(round), new RecusalRequest(point.grounds(), null, null)));
         }
-        for (Cast vote : point.votes() == null ? List.<Cast>of() : point.votes()) {
+        for (StoryBallot vote : point.votes() == null ? List.<StoryBallot>of() : point.votes()) {
             now = now.plus(A_MOMENT);
-            acts.run(vote.by(), now, () -> cast.execute(round, vote.said()));
+            acts.run(vote.by(), now, () -> cast.execute(round, vote.ballotContent()));
         }
         List<ShowHands.Hand> hands = point.hands().stream()
-                .map(it -> new ShowHands.Hand(seat(seats, it.by()), it.said()))
+                .map(it -> new ShowHands.Hand(seat(seats, it.by()), it.ballotContent()))
                 .toList();
         now = now.plus(A_MOMENT.multipliedBy(8));
         acts.run(SECRETARY, now, () -> showHands.execute(id, at.number(), hands));

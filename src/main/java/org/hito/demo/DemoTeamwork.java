@@ -7,7 +7,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import org.hito.command.Commands;
 import org.hito.command.Target;
-import org.hito.demo.DatedActs.Act;
+import org.hito.demo.DatedActions.Action;
 import org.hito.organisation.contact.RecordContact;
 import org.hito.organisation.register.ActorRegister;
 import org.hito.workflow.task.FormCommands;
@@ -33,7 +33,7 @@ class DemoTeamwork implements DemoFeature {
     record Comment(String by, LocalDate day, String text, List<String> mentions) {}
 
     private final DemoTexts texts;
-    private final DemoActs acts;
+    private final DemoActionRunner acts;
     private final DemoInitiatives initiatives;
     private final ActorRegister register;
     private final FormCommands forms;
@@ -41,7 +41,7 @@ class DemoTeamwork implements DemoFeature {
 
     DemoTeamwork(
             DemoTexts texts,
-            DemoActs acts,
+            DemoActionRunner acts,
             DemoInitiatives initiatives,
             ActorRegister register,
             FormCommands forms,
@@ -55,13 +55,13 @@ class DemoTeamwork implements DemoFeature {
     }
 
     @Override
-    public List<Act> acts(LocalDate today) {
+    public List<Action> acts(LocalDate today) {
         Sample sample = texts.read("teamwork.json", today, Sample.class);
         AtomicReference<UUID> todo = new AtomicReference<>();
-        List<Act> all = new ArrayList<>();
-        sample.visits().forEach(it -> all.add(new Act(PROFESSIONAL, it.day(), () -> record(sample, it))));
-        all.add(new Act("director", sample.assignedOn(), () -> todo.set(assign(sample))));
-        sample.comments().forEach(it -> all.add(new Act(it.by(), it.day(), () -> comment(Target.of(todo.get()), it))));
+        List<Action> all = new ArrayList<>();
+        sample.visits().forEach(it -> all.add(new Action(PROFESSIONAL, it.day(), () -> record(sample, it))));
+        all.add(new Action("director", sample.assignedOn(), () -> todo.set(assign(sample))));
+        sample.comments().forEach(it -> all.add(new Action(it.by(), it.day(), () -> comment(Target.of(todo.get()), it))));
         return all;
     }
 

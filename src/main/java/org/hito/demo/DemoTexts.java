@@ -48,16 +48,16 @@ class DemoTexts {
      * previous year goes on until the council has approved the new plan, so that two years are closed and one is running on
      * any day.
      */
-    Story story(LocalDate today) {
-        return read("community.json", today, Story.class);
+    DemoStory story(LocalDate today) {
+        return read("community.json", today, DemoStory.class);
     }
 
     /** Reads a file of the folder {@code demo} and resolves its relative dates as in the {@link #story}. */
     <T> T read(String file, LocalDate today, Class<T> type) {
-        return json.treeToValue(dated(json.readTree(text("demo/" + file)), today), type);
+        return json.treeToValue(resolveDates(json.readTree(text("demo/" + file)), today), type);
     }
 
-    private JsonNode dated(JsonNode node, LocalDate today) {
+    private JsonNode resolveDates(JsonNode node, LocalDate today) {
         return mapped(node, text -> {
             Matcher day = DAY.matcher(text);
             if (!day.matches()) {
@@ -75,12 +75,12 @@ class DemoTexts {
         if (own.containsKey(form)) {
             all.setAll(own.get(form));
         }
-        return (ObjectNode) spoken(all, words, today);
+        return (ObjectNode) resolvePlaceholders(all, words, today);
     }
 
-    JsonNode spoken(JsonNode node, Map<String, String> words, LocalDate today) {
+    JsonNode resolvePlaceholders(JsonNode node, Map<String, String> words, LocalDate today) {
         return mapped(node, text -> {
-            String value = spoken(text, words, today);
+            String value = resolvePlaceholders(text, words, today);
             boolean number =
                     WORD.matcher(text).matches() && DIGITS.matcher(value).matches();
             return number ? json.readTree(value) : StringNode.valueOf(value);
@@ -113,7 +113,7 @@ class DemoTexts {
         return signed == null ? 0 : Integer.parseInt(signed);
     }
 
-    private static String spoken(String text, Map<String, String> words, LocalDate today) {
+    private static String resolvePlaceholders(String text, Map<String, String> words, LocalDate today) {
         Matcher matcher = WORD.matcher(text);
         return matcher.replaceAll(found -> {
             String word = found.group(1);

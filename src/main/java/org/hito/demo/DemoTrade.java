@@ -4,7 +4,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import org.hito.demo.DatedActs.Act;
+import org.hito.demo.DatedActions.Action;
 import org.hito.firms.deal.RecordDirectDeal;
 import org.hito.firms.directory.AddListing;
 import org.hito.firms.referral.ReferNeed;
@@ -50,9 +50,9 @@ class DemoTrade implements DemoFeature {
     }
 
     @Override
-    public List<Act> acts(LocalDate today) {
+    public List<Action> acts(LocalDate today) {
         Sample sample = texts.read("trade.json", today, Sample.class);
-        List<Act> acts = new ArrayList<>();
+        List<Action> acts = new ArrayList<>();
         sample.listings()
                 .forEach(it -> acts.add(act(it, "agreedOn", () -> submit(AddListing.class, sample, it, "firm"))));
         acts.add(act(sample.outcome(), "decidedOn", () -> refer(sample)));
@@ -60,8 +60,8 @@ class DemoTrade implements DemoFeature {
         return acts;
     }
 
-    private static Act act(ObjectNode data, String dateField, Runnable command) {
-        return new Act("professional", LocalDate.parse(data.path(dateField).asString()), command);
+    private static Action act(ObjectNode data, String dateField, Runnable command) {
+        return new Action("professional", LocalDate.parse(data.path(dateField).asString()), command);
     }
 
     private void refer(Sample sample) {

@@ -6,7 +6,7 @@ import java.util.UUID;
 import org.hito.council.round.CastBallot;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
-import org.hito.demo.Story.Cast;
+import org.hito.demo.DemoStory.StoryBallot;
 import org.hito.workflow.task.InboxTasks;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Profile;
@@ -19,12 +19,12 @@ class DemoVotes {
 
     static final String TASK = "vote-on-milestone";
 
-    private final DemoActs acts;
+    private final DemoActionRunner acts;
     private final InboxTasks tasks;
     private final RoundList rounds;
     private final CastBallot ballots;
 
-    DemoVotes(DemoActs acts, InboxTasks tasks, RoundList rounds, CastBallot ballots) {
+    DemoVotes(DemoActionRunner acts, InboxTasks tasks, RoundList rounds, CastBallot ballots) {
         this.acts = acts;
         this.tasks = tasks;
         this.rounds = rounds;
@@ -40,9 +40,9 @@ class DemoVotes {
     }
 
     /** Casts a ballot. Returns false if an earlier ballot already settled and closed the round. */
-    boolean cast(UUID initiative, @Nullable UUID project, Cast told) {
+    boolean cast(UUID initiative, @Nullable UUID project, StoryBallot told) {
         Optional<Round> round = open(initiative, project);
-        round.ifPresent(it -> acts.run(told.by(), () -> ballots.execute(it.id(), told.said())));
+        round.ifPresent(it -> acts.run(told.by(), () -> ballots.execute(it.id(), told.ballotContent())));
         return round.isPresent();
     }
 }

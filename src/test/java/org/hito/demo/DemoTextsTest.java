@@ -20,7 +20,7 @@ class DemoTextsTest {
     @ParameterizedTest
     @ValueSource(strings = {"2026-12-20", "2027-01-01", "2027-01-26", "2027-01-27", "2027-03-01", "2027-12-31"})
     void two_years_are_closed_on_whatever_day_the_demonstration_begins(LocalDate today) {
-        Story.Life oldest = texts.story(today).initiatives().get(0);
+        DemoStory.InitiativeStory oldest = texts.story(today).initiatives().get(0);
 
         assertThat(oldest.until(today))
                 .filteredOn(step -> step.data() != null && step.data().containsKey("evaluate-year"))
@@ -35,7 +35,7 @@ class DemoTextsTest {
     }
 
     private List<LocalDate> overdueEnds(LocalDate today) {
-        List<Story.Step> steps = texts.story(today).initiatives().get(0).until(today);
+        List<DemoStory.Step> steps = texts.story(today).initiatives().get(0).until(today);
         JsonNode plan = lastActions(steps, "plan-year");
         JsonNode report = lastActions(steps, "report-quarter");
         return IntStream.range(0, plan.size())
@@ -45,7 +45,7 @@ class DemoTextsTest {
                 .toList();
     }
 
-    private static JsonNode lastActions(List<Story.Step> steps, String form) {
+    private static JsonNode lastActions(List<DemoStory.Step> steps, String form) {
         return steps.stream()
                 .filter(step -> form.equals(step.until()))
                 .reduce((earlier, later) -> later)
@@ -59,13 +59,13 @@ class DemoTextsTest {
     void onlyAPlaceholderOnItsOwnBecomesANumber() {
         JsonNode answers = JsonMapper.shared().valueToTree(List.of("{{jobs}}", "{{year-1}}", "En {{year+10}}", "3511"));
 
-        assertThat(texts.spoken(answers, Map.of("jobs", "11800"), LocalDate.of(2030, 5, 1)))
+        assertThat(texts.resolvePlaceholders(answers, Map.of("jobs", "11800"), LocalDate.of(2030, 5, 1)))
                 .hasToString("[11800,2029,\"En 2040\",\"3511\"]");
     }
 
     @Test
     void a_name_that_ends_in_a_full_stop_ends_the_sentence() {
-        JsonNode told = texts.spoken(
+        JsonNode told = texts.resolvePlaceholders(
                 StringNode.valueOf("Venderle a {{anchor}}. O a {{anchor}}, después."),
                 Map.of("anchor", "Generadora S.A."),
                 LocalDate.EPOCH);

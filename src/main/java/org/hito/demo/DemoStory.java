@@ -23,15 +23,15 @@ import tools.jackson.databind.node.ObjectNode;
  * @param projects the course of each project, gate by gate
  * @param telling the publication that one initiative makes at the end
  */
-record Story(
+record DemoStory(
         Council body,
-        List<Life> initiatives,
-        Sitting session,
-        List<StockAct> stock,
-        List<Finding> results,
-        List<Gathering> groups,
-        List<Venture> projects,
-        Telling telling,
+        List<InitiativeStory> initiatives,
+        SessionStory session,
+        List<OperationStep> stock,
+        List<ResultStep> results,
+        List<WorkingGroupStory> groups,
+        List<ProjectStory> projects,
+        PublicationStory telling,
         Advice advice) {
 
     /**
@@ -58,11 +58,11 @@ record Story(
      * @param data the answers to the form that prepares it, without the metrics
      * @param before the communications that preceded the publication
      */
-    record Telling(
-            String initiative, LocalDate day, String by, String approvedBy, ObjectNode data, List<Spoken> before) {}
+    record PublicationStory(
+            String initiative, LocalDate day, String by, String approvedBy, ObjectNode data, List<CommunicationStory> before) {}
 
     /** @param data the answers to the form that records the communication, without the date */
-    record Spoken(LocalDate day, String by, ObjectNode data) {}
+    record CommunicationStory(LocalDate day, String by, ObjectNode data) {}
 
     /**
      * A working group and its members.
@@ -70,7 +70,7 @@ record Story(
      * @param initiative the initiative's name
      * @param members usernames
      */
-    record Gathering(String initiative, LocalDate day, String by, String theme, String purpose, List<String> members) {}
+    record WorkingGroupStory(String initiative, LocalDate day, String by, String theme, String purpose, List<String> members) {}
 
     /**
      * A project.
@@ -83,19 +83,19 @@ record Story(
      * @param votes the council's ballots, if the council decides
      * @param data the form answers that differ from the defaults
      */
-    record Venture(
+    record ProjectStory(
             String initiative,
             LocalDate day,
             int every,
             String by,
             Map<String, String> words,
             ObjectNode proposal,
-            List<Decided> gates,
-            @Nullable List<Cast> votes,
+            List<GateChoice> gates,
+            @Nullable List<StoryBallot> votes,
             @Nullable Map<String, ObjectNode> data) {}
 
     /** @param until the end date of a hold, otherwise null */
-    record Decided(String decision, String grounds, @Nullable LocalDate until) {}
+    record GateChoice(String decision, String grounds, @Nullable LocalDate until) {}
 
     /**
      * A record entered outside a task.
@@ -104,11 +104,11 @@ record Story(
      * @param what {@code contribution}, {@code receipt}, {@code spending}, {@code service}, {@code delivery},
      *     {@code payment} (for a delivery), {@code answer} (to a need), {@code outcome} (of a need), {@code deal} (closed
      *     without an event), {@code market} (a step in a foreign market), {@code account} (for the person {@code of}, who
-     *     signs in for the firm), {@code refused} (a rejected delivery), or an action of {@link DemoEncounters}
+     *     signs in for the firm), {@code refused} (a rejected delivery), or an action of {@link DemoFirmEvents}
      * @param of the contribution's purpose, the name of the service or firm event, or the start of the need's text
      * @param data the form answers, without date and ids
      */
-    record StockAct(
+    record OperationStep(
             String initiative,
             LocalDate day,
             String by,
@@ -128,27 +128,27 @@ record Story(
      * @param data the form answers, without a measurement's date
      * @param votes the council's ballots, if the council decides
      */
-    record Finding(
+    record ResultStep(
             String initiative,
             LocalDate day,
             String by,
             String what,
             @Nullable String of,
             ObjectNode data,
-            @Nullable List<Cast> votes) {}
+            @Nullable List<StoryBallot> votes) {}
 
     /** @param rule null for the simple rule */
-    record Council(String name, LocalDate founded, @Nullable CouncilRule rule, List<SeatOf> seats) {}
+    record Council(String name, LocalDate founded, @Nullable CouncilRule rule, List<SeatStory> seats) {}
 
-    record SeatOf(
+    record SeatStory(
             String position,
             String institution,
             String sector,
             String holder,
             @Nullable String post,
-            @Nullable StandIn substitute) {}
+            @Nullable SubstituteStory substitute) {}
 
-    record StandIn(String person, LocalDate since) {}
+    record SubstituteStory(String person, LocalDate since) {}
 
     /**
      * @param key a short name, also used to store the seeding progress
@@ -157,7 +157,7 @@ record Story(
      * @param registration the answers to the registration form
      * @param after the steps after the council's session
      */
-    record Life(
+    record InitiativeStory(
             String key,
             LocalDate registered,
             Map<String, String> words,
@@ -194,7 +194,7 @@ record Story(
             @Nullable String by,
             @Nullable String grounds,
             @Nullable LocalDate untilDate,
-            @Nullable List<Cast> votes,
+            @Nullable List<StoryBallot> votes,
             @Nullable Map<String, ObjectNode> data) {
 
         static Step on(LocalDate day, String what) {
@@ -207,9 +207,9 @@ record Story(
     }
 
     /** @param vote the vote or opinion */
-    record Cast(String by, String vote, @Nullable String grounds, @Nullable List<Condition> conditions) {
+    record StoryBallot(String by, String vote, @Nullable String grounds, @Nullable List<Condition> conditions) {
 
-        BallotContent said() {
+        BallotContent ballotContent() {
             return new BallotContent(Vote.valueOf(vote), grounds, conditions == null ? List.of() : conditions);
         }
     }
@@ -220,7 +220,7 @@ record Story(
      * @param statement the statement with which the minutes are signed
      * @param points the agenda items, in order
      */
-    record Sitting(LocalDate convened, String place, String notice, String statement, List<Point> points) {}
+    record SessionStory(LocalDate convened, String place, String notice, String statement, List<Point> points) {}
 
     /**
      * A milestone on the session's agenda.
@@ -237,6 +237,6 @@ record Story(
             Map<String, AttendanceMode> attendance,
             @Nullable String recused,
             @Nullable String grounds,
-            @Nullable List<Cast> votes,
-            @Nullable List<Cast> hands) {}
+            @Nullable List<StoryBallot> votes,
+            @Nullable List<StoryBallot> hands) {}
 }

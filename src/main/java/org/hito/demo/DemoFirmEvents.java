@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.command.Commands;
 import org.hito.command.Target;
-import org.hito.demo.Story.StockAct;
+import org.hito.demo.DemoStory.OperationStep;
 import org.hito.firms.deal.AgreeContact;
 import org.hito.firms.deal.RecordDeal;
 import org.hito.firms.event.ConveneEncounter;
@@ -32,7 +32,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 @Component
 @Profile("demo")
-class DemoEncounters {
+class DemoFirmEvents {
 
     private final Encounters encounters;
     private final MyTasks tasks;
@@ -41,7 +41,7 @@ class DemoEncounters {
     private final FormCommands commands;
     private final Commands runner;
 
-    DemoEncounters(
+    DemoFirmEvents(
             Encounters encounters,
             MyTasks tasks,
             HandleTask handle,
@@ -56,7 +56,7 @@ class DemoEncounters {
         this.runner = runner;
     }
 
-    void act(StockAct it, UUID initiative) {
+    void act(OperationStep it, UUID initiative) {
         ObjectNode data = it.data();
         switch (it.what()) {
             case "encounter" -> commands.submit(ConveneEncounter.class, initiative, data);
@@ -69,7 +69,7 @@ class DemoEncounters {
     }
 
     /** Records the attendance and the results of an event. */
-    private void at(UUID encounter, StockAct it) {
+    private void at(UUID encounter, OperationStep it) {
         switch (it.what()) {
             case "door" ->
                 runner.run(MarkGuests.class, Target.of(encounter), new SentMarks(marks(encounter, it.data()), null));
@@ -77,17 +77,17 @@ class DemoEncounters {
                 commands.submit(
                         AgreeContact.class,
                         encounter,
-                        chosen(commands.form(AgreeContact.class, encounter), "firm", it));
+                        withFirm(commands.form(AgreeContact.class, encounter), "firm", it));
             default ->
                 commands.submit(
                         RecordDeal.class,
                         encounter,
-                        chosen(commands.form(RecordDeal.class, encounter), "seller", it)
+                        withFirm(commands.form(RecordDeal.class, encounter), "seller", it)
                                 .put("day", it.day().toString()));
         }
     }
 
-    private UUID named(UUID initiative, StockAct it) {
+    private UUID named(UUID initiative, OperationStep it) {
         return encounters.of(initiative).stream()
                 .filter(found -> found.name().equals(it.of()))
                 .findFirst()
@@ -96,7 +96,7 @@ class DemoEncounters {
     }
 
     /** Returns the form data with the firm that the story names. */
-    private static ObjectNode chosen(Handed handed, String field, StockAct it) {
+    private static ObjectNode withFirm(Handed handed, String field, OperationStep it) {
         return it.data().put(field, option(handed, field, String.valueOf(it.firm())));
     }
 

@@ -23,19 +23,19 @@ import org.springframework.stereotype.Component;
  */
 @Component
 @Profile("demo")
-class DemoActors {
+class DemoOrganisations {
 
     private static final String FILE = "actores.csv";
 
-    private final DemoActs acts;
+    private final DemoActionRunner acts;
     private final OrganisationImporter importer;
     private final Organisations organisations;
     private final ChangeOrganisation change;
     private final FormCommands commands;
     private final Commands runner;
 
-    DemoActors(
-            DemoActs acts,
+    DemoOrganisations(
+            DemoActionRunner acts,
             OrganisationImporter importer,
             Organisations organisations,
             ChangeOrganisation change,
@@ -50,7 +50,7 @@ class DemoActors {
     }
 
     /** Imports the file as the current user. */
-    void bring() {
+    void importFile() {
         ActorImport read = importer.read(new UploadedFile(FILE, content()), Answers.NONE, null, null);
         if (read.bad() > 0) {
             throw new IllegalStateException(read.bad() + " lines of the demonstration's actors are wrong");

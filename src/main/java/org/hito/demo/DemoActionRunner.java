@@ -34,7 +34,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Runs the demo's actions one by one as its users, through the normal use cases, and moves the clock to each action's time. */
 @Component
 @Profile("demo")
-class DemoActs {
+class DemoActionRunner {
 
     private static final int WORK_BEGINS = 9;
     private static final int SECONDS_A_DAY_OF_WORK = 8 * 3600;
@@ -61,7 +61,7 @@ class DemoActs {
     private Instant last = Instant.EPOCH;
     private Instant next = Instant.EPOCH;
 
-    DemoActs(
+    DemoActionRunner(
             MovableClock clock,
             CurrentActor currentActor,
             People people,
@@ -85,18 +85,18 @@ class DemoActs {
     }
 
     /** Returns a deterministic time within that day's working hours. */
-    Instant on(LocalDate day, String who) {
+    Instant timeOn(LocalDate day, String who) {
         int second = Math.floorMod((who + day).hashCode(), SECONDS_A_DAY_OF_WORK);
         return day.atTime(WORK_BEGINS, 0).plusSeconds(second).atZone(zone).toInstant();
     }
 
     /** Makes all further actions happen after the given moment. */
-    void goOnAfter(Instant moment) {
+    void continueAfter(Instant moment) {
         last = moment;
     }
 
     /** Schedules the next action at the given moment, or just after the previous action if that is later. */
-    void goOn(Instant due) {
+    void advanceTo(Instant due) {
         next = due.isAfter(last) ? due : last.plus(BETWEEN_ACTS);
     }
 
@@ -168,7 +168,7 @@ class DemoActs {
      */
     private ObjectNode merged(TaskForms.Handed handed, ObjectNode told) {
         ObjectNode data = json.createObjectNode();
-        handed.schema().fields().forEach(field -> keep(field, handed.initial(), data));
+        handed.schema().fields().forEach(field -> copyInitialValue(field, handed.initial(), data));
         told.properties().forEach(field -> {
             JsonNode fixed = handed.initial().get(field.getKey());
             boolean rows = field.getValue().isArray()
@@ -179,7 +179,7 @@ class DemoActs {
                     && !proposed(handed.schema(), field);
             data.set(
                     field.getKey(),
-                    rows ? answered((ArrayNode) fixed, (ArrayNode) field.getValue()) : field.getValue());
+                    rows ? answerRows((ArrayNode) fixed, (ArrayNode) field.getValue()) : field.getValue());
         });
         return data;
     }
@@ -191,16 +191,16 @@ class DemoActs {
                 && told.getValue().valueStream().noneMatch(it -> it.has(TO));
     }
 
-    private static void keep(FormField field, ObjectNode initial, ObjectNode data) {
+    private static void copyInitialValue(FormField field, ObjectNode initial, ObjectNode data) {
         if (field.type() == FieldType.GROUP && !field.hasKey()) {
-            field.children().forEach(child -> keep(child, initial, data));
+            field.children().forEach(child -> copyInitialValue(child, initial, data));
         } else if (field.hasKey() && !field.readonly() && initial.has(field.key())) {
             data.set(field.key(), initial.get(field.key()));
         }
     }
 
     /** Gives each row the answer whose word it contains. The other rows get the generic answers in turn. */
-    private ArrayNode answered(ArrayNode rows, ArrayNode told) {
+    private ArrayNode answerRows(ArrayNode rows, ArrayNode told) {
         ArrayNode answers = json.createArrayNode();
         List<JsonNode> any = told.valueStream().filter(it -> !it.has(TO)).toList();
         int next = 0;

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
-import org.hito.demo.DatedActs.Act;
-import org.hito.demo.Story.StockAct;
+import org.hito.demo.DatedActions.Action;
+import org.hito.demo.DemoStory.OperationStep;
 import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.Contributions;
 import org.hito.finance.contribution.RecordContribution;
@@ -39,20 +39,20 @@ import tools.jackson.databind.node.ObjectNode;
  */
 @Component
 @Profile("demo")
-class DemoStock {
+class DemoOperations {
 
     private static final String REFUSED = "refused";
 
     /** An IP address reserved for documentation (RFC 5737). */
     private static final String ORIGIN = "192.0.2.10";
 
-    private final DemoActs acts;
+    private final DemoActionRunner acts;
     private final ChargeList charges;
     private final Contributions contributions;
     private final Organisations organisations;
     private final DemoNeeds needs;
     private final PeopleRegister people;
-    private final DemoEncounters encounters;
+    private final DemoFirmEvents firmEvents;
     private final DemoNetworks networks;
     private final DemoAnchors anchors;
     private final DemoCommitments commitments;
@@ -63,14 +63,14 @@ class DemoStock {
     private final Map<String, String> registered = new HashMap<>();
     private final FormCommands commands;
 
-    DemoStock(
-            DemoActs acts,
+    DemoOperations(
+            DemoActionRunner acts,
             ChargeList charges,
             Contributions contributions,
             Organisations organisations,
             DemoNeeds needs,
             PeopleRegister people,
-            DemoEncounters encounters,
+            DemoFirmEvents firmEvents,
             DemoNetworks networks,
             DemoAnchors anchors,
             DemoCommitments commitments,
@@ -85,7 +85,7 @@ class DemoStock {
         this.organisations = organisations;
         this.needs = needs;
         this.people = people;
-        this.encounters = encounters;
+        this.firmEvents = firmEvents;
         this.networks = networks;
         this.anchors = anchors;
         this.commitments = commitments;
@@ -98,11 +98,11 @@ class DemoStock {
     }
 
     /** A rejection is logged even though the attempt is rolled back, so it needs its own transaction. */
-    Way of(List<StockAct> stock) {
-        return new DatedActs(
+    Storyline of(List<OperationStep> stock) {
+        return new DatedActions(
                 acts,
                 stock.stream()
-                        .map(it -> new Act(
+                        .map(it -> new Action(
                                 it.by(),
                                 it.day(),
                                 it.what().equals(REFUSED),
@@ -110,7 +110,7 @@ class DemoStock {
                         .toList());
     }
 
-    private void act(StockAct it, UUID initiative) {
+    private void act(OperationStep it, UUID initiative) {
         ObjectNode data = it.data();
         switch (it.what()) {
             case "contribution" ->
@@ -118,13 +118,13 @@ class DemoStock {
                         RecordContribution.class,
                         initiative,
                         data.put("initiative", initiative.toString()).put("project", "INITIATIVE"));
-            case "receipt" -> commands.submit(RecordReceipt.class, given(initiative, it), dated(it));
-            case "spending" -> commands.submit(SpendContribution.class, given(initiative, it), dated(it));
+            case "receipt" -> commands.submit(RecordReceipt.class, contributionId(initiative, it), dated(it));
+            case "spending" -> commands.submit(SpendContribution.class, contributionId(initiative, it), dated(it));
             case "service" ->
                 commands.submit(RegisterService.class, initiative, data.put("initiative", initiative.toString()));
             case "delivery" -> commands.submit(DeliverService.class, initiative, delivery(initiative, it));
-            case "payment" -> paid(initiative, it);
-            case REFUSED -> refused(initiative, it);
+            case "payment" -> recordPayment(initiative, it);
+            case REFUSED -> attemptRejectedDelivery(initiative, it);
             case "answer" -> needs.answer(initiative, String.valueOf(it.of()), data, it.day());
             case "market" -> needs.step(initiative, data.put("firm", firm(String.valueOf(it.firm()))), it.day());
             case "deal" ->
@@ -136,13 +136,13 @@ class DemoStock {
             case "outcome" -> needs.outcome(initiative, String.valueOf(it.of()), data);
             case "network", "network-event", "network-leave", "network-join" -> networks.act(initiative, it);
             case "anchor" -> anchors.name(initiative, data);
-            case "commitment" -> commitments.tell(initiative, String.valueOf(it.of()), data);
-            default -> encounters.act(it, initiative);
+            case "commitment" -> commitments.recordOutcome(initiative, String.valueOf(it.of()), data);
+            default -> firmEvents.act(it, initiative);
         }
     }
 
     /** Attempts a delivery that is rejected, and logs the rejection as for any user. */
-    private void refused(UUID initiative, StockAct it) {
+    private void attemptRejectedDelivery(UUID initiative, OperationStep it) {
         try {
             attempt.executeWithoutResult(
                     status -> commands.submit(DeliverService.class, initiative, delivery(initiative, it)));
@@ -153,7 +153,7 @@ class DemoStock {
         throw new IllegalStateException("Nothing refused the delivery of " + it.of());
     }
 
-    private ObjectNode delivery(UUID initiative, StockAct it) {
+    private ObjectNode delivery(UUID initiative, OperationStep it) {
         return dated(it)
                 .put("service", service(initiative, String.valueOf(it.of())))
                 .put("firm", firm(String.valueOf(it.firm())));
@@ -169,7 +169,7 @@ class DemoStock {
     }
 
     /** Returns the firm's first open charge for the service. */
-    private UUID owed(UUID initiative, StockAct it) {
+    private UUID openCharge(UUID initiative, OperationStep it) {
         UUID firm = UUID.fromString(firm(String.valueOf(it.firm())));
         return charges
                 .page(new ChargeList.Filter(initiative, firm, ChargeList.OPEN), null, PageLimit.MAX)
@@ -182,20 +182,20 @@ class DemoStock {
     }
 
     /** Uploads the receipt and records the payment. */
-    private void paid(UUID initiative, StockAct it) {
-        UUID charge = owed(initiative, it);
+    private void recordPayment(UUID initiative, OperationStep it) {
+        UUID charge = openCharge(initiative, it);
         commands.submit(RecordPayment.class, charge, (ObjectNode) acts.withEvidence(
                 dated(it),
                 initiative,
                 commands.form(RecordPayment.class, charge).reference()));
     }
 
-    private static ObjectNode dated(StockAct it) {
+    private static ObjectNode dated(OperationStep it) {
         LocalDate day = it.day();
         return it.data().put("day", day.toString());
     }
 
-    private UUID given(UUID initiative, StockAct it) {
+    private UUID contributionId(UUID initiative, OperationStep it) {
         return contributions.of(initiative).stream()
                 .filter(found -> found.purpose().equals(it.of()))
                 .map(Contribution::id)

@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Set;
-import org.hito.demo.Way.Due;
+import org.hito.demo.Storyline.NextStep;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,19 +24,19 @@ import org.springframework.transaction.support.TransactionTemplate;
  */
 @Component
 @Profile("demo")
-class DemoCalendar {
+class DemoScheduler {
 
-    private static final Logger LOG = LoggerFactory.getLogger(DemoCalendar.class);
+    private static final Logger LOG = LoggerFactory.getLogger(DemoScheduler.class);
 
-    private final DemoActs acts;
-    private final DemoParts parts;
+    private final DemoActionRunner acts;
+    private final DemoStateTable parts;
     private final DemoProgress progress;
     private final TransactionTemplate transaction;
     private final ZoneId zone;
 
-    DemoCalendar(
-            DemoActs acts,
-            DemoParts parts,
+    DemoScheduler(
+            DemoActionRunner acts,
+            DemoStateTable parts,
             DemoProgress progress,
             TransactionTemplate transaction,
             @Value("${hito.zone}") ZoneId zone) {
@@ -49,13 +49,13 @@ class DemoCalendar {
 
     /** @param order breaks ties between steps that are due at the same moment */
     @Schema(name = "Waiting")
-    private record Waiting(int order, String name, Way way, Due due) {
+    private record QueuedStep(int order, String name, Storyline way, NextStep due) {
 
         boolean alone() {
-            return way.alone(due);
+            return way.needsOwnTransaction(due);
         }
 
-        int ahead() {
+        int remainingSteps() {
             return way.length() - due.step();
         }
     }
@@ -64,69 +64,69 @@ class DemoCalendar {
      * @param ways the storylines by name; each name starts with the name of its part
      * @param now later steps are left for real users
      */
-    void play(Map<String, Way> ways, Instant now) {
-        PriorityQueue<Waiting> waiting = waiting(ways);
+    void play(Map<String, Storyline> ways, Instant now) {
+        PriorityQueue<QueuedStep> waiting = waiting(ways);
         progress.begin(
-                ways.values().stream().mapToInt(Way::length).sum(),
-                waiting.stream().mapToInt(Waiting::ahead).sum());
-        acts.goOnAfter(parts.last());
+                ways.values().stream().mapToInt(Storyline::length).sum(),
+                waiting.stream().mapToInt(QueuedStep::remainingSteps).sum());
+        acts.continueAfter(parts.last());
         while (!waiting.isEmpty()) {
             LocalDate month = month(waiting.element());
-            transaction.executeWithoutResult(status -> together(waiting, month, now));
+            transaction.executeWithoutResult(status -> playMonth(waiting, month, now));
             if (waiting.isEmpty() || month(waiting.element()).getYear() > month.getYear()) {
                 LOG.info("Demonstration: {} is there", month.getYear());
             }
         }
     }
 
-    private PriorityQueue<Waiting> waiting(Map<String, Way> ways) {
-        Map<String, @Nullable Due> standing = parts.standing();
+    private PriorityQueue<QueuedStep> waiting(Map<String, Storyline> ways) {
+        Map<String, @Nullable NextStep> standing = parts.positions();
         if (standing.isEmpty()) {
-            Set<String> early = parts.early();
+            Set<String> early = parts.legacyParts();
             ways.forEach((name, way) -> {
                 if (!early.contains(name.split(":")[0])) {
                     standing.put(name, way.first());
                 }
             });
-            transaction.executeWithoutResult(status -> parts.keep(standing, Instant.EPOCH));
+            transaction.executeWithoutResult(status -> parts.save(standing, Instant.EPOCH));
         }
-        PriorityQueue<Waiting> waiting = new PriorityQueue<>(
-                Comparator.comparing((Waiting it) -> it.due().at()).thenComparing(Waiting::order));
+        PriorityQueue<QueuedStep> waiting = new PriorityQueue<>(
+                Comparator.comparing((QueuedStep it) -> it.due().at()).thenComparing(QueuedStep::order));
         ways.forEach((name, way) -> {
-            Due due = standing.get(name);
+            NextStep due = standing.get(name);
             if (due != null) {
-                waiting.add(new Waiting(waiting.size(), name, way, due));
+                waiting.add(new QueuedStep(waiting.size(), name, way, due));
             }
         });
         return waiting;
     }
 
     /** Plays the steps due in a month, stopping at a step that needs its own transaction. */
-    private void together(PriorityQueue<Waiting> waiting, LocalDate month, Instant now) {
-        Map<String, @Nullable Due> moved = new LinkedHashMap<>();
+    private void playMonth(PriorityQueue<QueuedStep> waiting, LocalDate month, Instant now) {
+        Map<String, @Nullable NextStep> moved = new LinkedHashMap<>();
         boolean alone;
         do {
-            Waiting it = waiting.remove();
+            QueuedStep it = waiting.remove();
             alone = it.alone();
-            Due next = it.due().at().isAfter(now) ? null : goOn(it);
+            NextStep next = it.due().at().isAfter(now) ? null : advance(it);
             moved.put(it.name(), next);
-            progress.happened(next == null ? it.ahead() : next.step() - it.due().step());
+            progress.advance(next == null ? it.remainingSteps() : next.step() - it.due().step());
             if (next != null) {
-                waiting.add(new Waiting(it.order(), it.name(), it.way(), next));
+                waiting.add(new QueuedStep(it.order(), it.name(), it.way(), next));
             }
         } while (!alone
                 && !waiting.isEmpty()
                 && !waiting.element().alone()
                 && !month(waiting.element()).isAfter(month));
-        parts.keep(moved, acts.last());
+        parts.save(moved, acts.last());
     }
 
-    private @Nullable Due goOn(Waiting it) {
-        acts.goOn(it.due().at());
-        return it.way().goOn(it.due());
+    private @Nullable NextStep advance(QueuedStep it) {
+        acts.advanceTo(it.due().at());
+        return it.way().advance(it.due());
     }
 
-    private LocalDate month(Waiting it) {
+    private LocalDate month(QueuedStep it) {
         return LocalDate.ofInstant(it.due().at(), zone).withDayOfMonth(1);
     }
 }

@@ -22,7 +22,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /** Tests the order in which the events of two parallel story lines are played, in a database without the demonstration. */
 @HitoTest
-class DemoCalendarTest {
+class DemoSchedulerTest {
 
     private static final Instant NOW = at("2026-04-10");
 
@@ -73,19 +73,19 @@ class DemoCalendarTest {
     }
 
     private void play() {
-        DemoActs acts = mock(DemoActs.class);
+        DemoActionRunner acts = mock(DemoActionRunner.class);
         when(acts.last()).thenReturn(NOW);
-        Map<String, Way> ways = new LinkedHashMap<>();
+        Map<String, Storyline> ways = new LinkedHashMap<>();
         ways.put("one:", new Days("one", List.of("2026-01-05", "2026-02-03", "2026-03-01", "2026-04-11")));
         ways.put("two:", new Days("two", List.of("2026-01-20", "2026-02-04")));
-        new DemoCalendar(acts, new DemoParts(jdbc), progress, transaction, ZoneOffset.UTC).play(ways, NOW);
+        new DemoScheduler(acts, new DemoStateTable(jdbc), progress, transaction, ZoneOffset.UTC).play(ways, NOW);
     }
 
     private static Instant at(String day) {
         return LocalDate.parse(day).atStartOfDay().toInstant(ZoneOffset.UTC);
     }
 
-    private class Days implements Way {
+    private class Days implements Storyline {
 
         private final String name;
         private final List<String> days;
@@ -101,19 +101,19 @@ class DemoCalendarTest {
         }
 
         @Override
-        public Due first() {
-            return new Due(at(days.get(0)), 0, 0);
+        public NextStep first() {
+            return new NextStep(at(days.get(0)), 0, 0);
         }
 
         @Override
-        public @Nullable Due goOn(Due due) {
-            String act = name + " " + days.get(due.step());
+        public @Nullable NextStep advance(NextStep nextStep) {
+            String act = name + " " + days.get(nextStep.step());
             if (act.equals(fatal)) {
                 throw new IllegalStateException("killed");
             }
             happened.add(act);
-            int next = due.step() + 1;
-            return next == days.size() ? null : new Due(at(days.get(next)), next, 0);
+            int next = nextStep.step() + 1;
+            return next == days.size() ? null : new NextStep(at(days.get(next)), next, 0);
         }
     }
 }

@@ -20,9 +20,9 @@ import org.hito.council.round.RecusalRequest;
 import org.hito.creation.phase.HoldInitiative;
 import org.hito.creation.phase.ResumeInitiative;
 import org.hito.creation.registration.RegisterInitiativeCommand;
-import org.hito.demo.Story.Cast;
-import org.hito.demo.Story.Life;
-import org.hito.demo.Story.Step;
+import org.hito.demo.DemoStory.StoryBallot;
+import org.hito.demo.DemoStory.InitiativeStory;
+import org.hito.demo.DemoStory.Step;
 import org.hito.workflow.task.FormCommands;
 import org.hito.workflow.task.InboxTasks;
 import org.hito.workflow.task.MyTasks.TaskView;
@@ -36,7 +36,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Plays the lifecycle of each initiative in the demo story. */
 @Component
 @Profile("demo")
-class DemoLife {
+class DemoLifecycle {
 
     private static final String REGISTER = "register";
     private static final String DIRECTOR = "director";
@@ -57,14 +57,14 @@ class DemoLife {
     private static final Set<String> OF_CONDITIONS = Set.of("meet-condition", "verify-condition");
     private static final String OPINION = "give-opinion";
 
-    private final DemoActs acts;
+    private final DemoActionRunner acts;
     private final DemoTexts texts;
     private final DemoInitiatives initiatives;
     private final FormCommands commands;
     private final InboxTasks tasks;
     private final DemoVotes votes;
     private final DemoBodies bodies;
-    private final DemoActors actors;
+    private final DemoOrganisations actors;
     private final Consultations consultations;
     private final Commands runner;
     private final HoldInitiative hold;
@@ -72,15 +72,15 @@ class DemoLife {
     private final Recuse recuse;
     private final JsonMapper json;
 
-    DemoLife(
-            DemoActs acts,
+    DemoLifecycle(
+            DemoActionRunner acts,
             DemoTexts texts,
             DemoInitiatives initiatives,
             FormCommands commands,
             InboxTasks tasks,
             DemoVotes votes,
             DemoBodies bodies,
-            DemoActors actors,
+            DemoOrganisations actors,
             Consultations consultations,
             Commands runner,
             HoldInitiative hold,
@@ -104,24 +104,24 @@ class DemoLife {
     }
 
     /** Returns the initiative's storyline up to today. */
-    Way until(LocalDate today, Life life) {
-        List<Step> steps = new ArrayList<>(List.of(Step.on(life.registered(), REGISTER)));
-        steps.addAll(life.until(today));
-        return new Told(life, steps);
+    Storyline until(LocalDate today, InitiativeStory initiativeStory) {
+        List<Step> steps = new ArrayList<>(List.of(Step.on(initiativeStory.registered(), REGISTER)));
+        steps.addAll(initiativeStory.until(today));
+        return new LifecycleStoryline(initiativeStory, steps);
     }
 
     /** Returns the storyline of the steps after the council's session. */
-    Way after(Life life, List<Step> steps) {
-        return new Told(life, steps);
+    Storyline after(InitiativeStory initiativeStory, List<Step> steps) {
+        return new LifecycleStoryline(initiativeStory, steps);
     }
 
-    private class Told implements Way {
+    private class LifecycleStoryline implements Storyline {
 
-        private final Life life;
+        private final InitiativeStory initiativeStory;
         private final List<Step> steps;
 
-        Told(Life life, List<Step> steps) {
-            this.life = life;
+        LifecycleStoryline(InitiativeStory initiativeStory, List<Step> steps) {
+            this.initiativeStory = initiativeStory;
             this.steps = steps;
         }
 
@@ -131,48 +131,48 @@ class DemoLife {
         }
 
         @Override
-        public @Nullable Due first() {
-            return begin(0, life.registered());
+        public @Nullable NextStep first() {
+            return begin(0, initiativeStory.registered());
         }
 
         @Override
-        public @Nullable Due goOn(Due due) {
-            Step step = steps.get(due.step());
-            boolean over = play(life, step, due.done());
+        public @Nullable NextStep advance(NextStep nextStep) {
+            Step step = steps.get(nextStep.step());
+            boolean over = play(initiativeStory, step, nextStep.done());
             LocalDate day = acts.today();
             return over
-                    ? begin(due.step() + 1, day.plusDays(1))
-                    : new Due(acts.on(day.plusDays(Math.max(1, step.every())), life.key()), due.step(), due.done() + 1);
+                    ? begin(nextStep.step() + 1, day.plusDays(1))
+                    : new NextStep(acts.timeOn(day.plusDays(Math.max(1, step.every())), initiativeStory.key()), nextStep.step(), nextStep.done() + 1);
         }
 
         /** Schedules a step on its own date if it has one, otherwise on the given day. */
-        private @Nullable Due begin(int step, LocalDate day) {
+        private @Nullable NextStep begin(int step, LocalDate day) {
             if (step == steps.size()) {
                 return null;
             }
             LocalDate from = steps.get(step).from();
-            return new Due(acts.on(from == null ? day : from, life.key()), step, 0);
+            return new NextStep(acts.timeOn(from == null ? day : from, initiativeStory.key()), step, 0);
         }
     }
 
     /** Runs one action of a step and returns whether it was the last. */
-    private boolean play(Life life, Step step, int done) {
+    private boolean play(InitiativeStory initiativeStory, Step step, int done) {
         if (step.what().equals(REGISTER)) {
-            ObjectNode registration = (ObjectNode) texts.spoken(life.registration(), life.words(), acts.today());
+            ObjectNode registration = (ObjectNode) texts.resolvePlaceholders(initiativeStory.registration(), initiativeStory.words(), acts.today());
             acts.as(
                     DIRECTOR,
                     () -> commands.submit(
                             RegisterInitiativeCommand.class, RegisterInitiativeCommand.demonstration(), registration));
             return true;
         }
-        UUID initiative = initiatives.named(life.registration().path("name").asString());
+        UUID initiative = initiatives.named(initiativeStory.registration().path("name").asString());
         return switch (step.what()) {
-            case "work" -> work(initiative, life, step);
+            case "work" -> work(initiative, initiativeStory, step);
             case "vote" -> vote(initiative, step, done);
-            case "opinions" -> opinion(initiative, life, step, done);
-            case "conditions" -> condition(initiative, life, step);
+            case "opinions" -> opinion(initiative, initiativeStory, step, done);
+            case "conditions" -> condition(initiative, initiativeStory, step);
             case "advisers" -> {
-                bodies.found(BodyKind.ADVISORY_COUNCIL, Objects.requireNonNull(life.advisers()), initiative);
+                bodies.found(BodyKind.ADVISORY_COUNCIL, Objects.requireNonNull(initiativeStory.advisers()), initiative);
                 yield true;
             }
             default -> {
@@ -186,7 +186,7 @@ class DemoLife {
         String grounds = String.valueOf(step.grounds());
         switch (step.what()) {
             case "end-opinions" ->
-                runner.run(CloseConsultation.class, Target.of(asked(initiative)), ReasonRequest.of(grounds));
+                runner.run(CloseConsultation.class, Target.of(lastConsultation(initiative)), ReasonRequest.of(grounds));
             case "recuse" ->
                 runner.run(
                         Recuse.class,
@@ -203,7 +203,7 @@ class DemoLife {
     }
 
     /** Returns the latest consultation about the initiative itself. */
-    private UUID asked(UUID initiative) {
+    private UUID lastConsultation(UUID initiative) {
         return consultations.in(initiative).stream()
                 .filter(it -> it.project() == null)
                 .findFirst()
@@ -211,36 +211,36 @@ class DemoLife {
                 .id();
     }
 
-    private boolean work(UUID initiative, Life life, Step step) {
-        Optional<Work> next = next(initiative, life);
+    private boolean work(UUID initiative, InitiativeStory initiativeStory, Step step) {
+        Optional<Work> next = next(initiative, initiativeStory);
         if (next.isEmpty()) {
             return true;
         }
         TaskRow task = next.get().task();
         Map<String, ObjectNode> own = step.data() == null ? Map.of() : step.data();
-        acts.complete(worker(next.get(), initiative), initiative, task.id(), task.form(), own, life.words());
+        acts.complete(worker(next.get(), initiative), initiative, task.id(), task.form(), own, initiativeStory.words());
         if (task.kebab().equals("identify-actors")) {
             actors.complete(PROFESSIONAL);
         }
         return step.until() == null
-                ? next(initiative, life).isEmpty()
+                ? next(initiative, initiativeStory).isEmpty()
                 : task.kebab().equals(step.until());
     }
 
     /** An open task for a role. The role's name is also the username of its demo user. */
     private record Work(String role, TaskRow task) {}
 
-    private Optional<Work> next(UUID initiative, Life life) {
+    private Optional<Work> next(UUID initiative, InitiativeStory initiativeStory) {
         return TEAM.stream()
-                .flatMap(role -> work(role, initiative, life).stream())
+                .flatMap(role -> work(role, initiative, initiativeStory).stream())
                 .findFirst();
     }
 
     /** If the story has no advisers, the founding tasks are left for real users. */
-    private Optional<Work> work(String role, UUID initiative, Life life) {
+    private Optional<Work> work(String role, UUID initiative, InitiativeStory initiativeStory) {
         return tasks.openTo(role, initiative).stream()
                 .filter(it -> PROCESSES.contains(it.process()))
-                .filter(it -> life.advisers() != null || !it.process().equals(FOUNDING))
+                .filter(it -> initiativeStory.advisers() != null || !it.process().equals(FOUNDING))
                 .findFirst()
                 .map(it -> new Work(role, it));
     }
@@ -255,32 +255,32 @@ class DemoLife {
     }
 
     private boolean vote(UUID initiative, Step step, int done) {
-        List<Cast> casts = Objects.requireNonNull(step.votes());
+        List<StoryBallot> casts = Objects.requireNonNull(step.votes());
         return !votes.cast(initiative, null, casts.get(done)) || done + 1 == casts.size();
     }
 
-    private boolean opinion(UUID initiative, Life life, Step step, int done) {
-        List<Cast> casts = Objects.requireNonNull(step.votes());
-        Cast cast = casts.get(done);
+    private boolean opinion(UUID initiative, InitiativeStory initiativeStory, Step step, int done) {
+        List<StoryBallot> casts = Objects.requireNonNull(step.votes());
+        StoryBallot storyBallot = casts.get(done);
         ObjectNode opinion = json.createObjectNode()
-                .put("opinion", cast.vote())
-                .put("grounds", Objects.requireNonNull(cast.grounds()));
-        acts.open(cast.by(), initiative).stream()
+                .put("opinion", storyBallot.vote())
+                .put("grounds", Objects.requireNonNull(storyBallot.grounds()));
+        acts.open(storyBallot.by(), initiative).stream()
                 .filter(it -> it.definition().equals(OPINION) && it.project() == null)
                 .forEach(it -> acts.complete(
-                        cast.by(), initiative, it.id(), it.form(), Map.of(OPINION, opinion), life.words()));
+                        storyBallot.by(), initiative, it.id(), it.form(), Map.of(OPINION, opinion), initiativeStory.words()));
         return done + 1 == casts.size();
     }
 
     /** Lets one user complete an open task about a condition. */
-    private boolean condition(UUID initiative, Life life, Step step) {
+    private boolean condition(UUID initiative, InitiativeStory initiativeStory, Step step) {
         String by = String.valueOf(step.by());
         List<TaskView> open = acts.open(by, initiative).stream()
                 .filter(it -> OF_CONDITIONS.contains(it.definition()))
                 .toList();
         open.stream()
                 .findFirst()
-                .ifPresent(it -> acts.complete(by, initiative, it.id(), it.form(), Map.of(), life.words()));
+                .ifPresent(it -> acts.complete(by, initiative, it.id(), it.form(), Map.of(), initiativeStory.words()));
         return open.size() < 2;
     }
 }

@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import org.hito.demo.Way.Due;
+import org.hito.demo.Storyline.NextStep;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Profile;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -16,17 +16,17 @@ import org.springframework.stereotype.Component;
 /** Stores how far the demo seeding has progressed, in the same transaction as the data that it created. */
 @Component
 @Profile("demo")
-class DemoParts {
+class DemoStateTable {
 
     private static final String ALL = "all";
 
     private final JdbcClient jdbc;
 
-    DemoParts(JdbcClient jdbc) {
+    DemoStateTable(JdbcClient jdbc) {
         this.jdbc = jdbc;
     }
 
-    boolean whole() {
+    boolean isComplete() {
         return names("name = '" + ALL + "'").contains(ALL);
     }
 
@@ -37,7 +37,7 @@ class DemoParts {
     }
 
     /** Returns the parts that an earlier version created, each in a single step. */
-    Set<String> early() {
+    Set<String> legacyParts() {
         return names("step IS NULL");
     }
 
@@ -48,14 +48,14 @@ class DemoParts {
     }
 
     /** Returns the position of each storyline by name, null for a finished one. Empty before the story starts. */
-    Map<String, @Nullable Due> standing() {
-        Map<String, @Nullable Due> standing = new HashMap<>();
+    Map<String, @Nullable NextStep> positions() {
+        Map<String, @Nullable NextStep> standing = new HashMap<>();
         jdbc.sql("SELECT name, due, step, done FROM demo_part WHERE step IS NOT NULL")
                 .query(row -> {
                     Timestamp due = row.getTimestamp("due");
                     standing.put(
                             row.getString("name"),
-                            due == null ? null : new Due(due.toInstant(), row.getInt("step"), row.getInt("done")));
+                            due == null ? null : new NextStep(due.toInstant(), row.getInt("step"), row.getInt("done")));
                 });
         return standing;
     }
@@ -69,12 +69,12 @@ class DemoParts {
     }
 
     /** @param moved the new positions of these storylines at the given story time */
-    void keep(Map<String, @Nullable Due> moved, Instant at) {
+    void save(Map<String, @Nullable NextStep> moved, Instant at) {
         @Nullable Timestamp[] due = new Timestamp[moved.size()];
         Integer[] step = new Integer[moved.size()];
         Integer[] done = new Integer[moved.size()];
         int n = 0;
-        for (Due it : moved.values()) {
+        for (NextStep it : moved.values()) {
             due[n] = it == null ? null : Timestamp.from(it.at());
             step[n] = it == null ? 0 : it.step();
             done[n] = it == null ? 0 : it.done();

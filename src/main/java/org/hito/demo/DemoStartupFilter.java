@@ -25,7 +25,7 @@ import org.thymeleaf.context.Context;
 @Component
 @Profile("demo")
 @Order(Ordered.HIGHEST_PRECEDENCE + 10)
-class DemoGate extends OncePerRequestFilter {
+class DemoStartupFilter extends OncePerRequestFilter {
 
     private static final String WAIT_SECONDS = "1";
 
@@ -34,7 +34,7 @@ class DemoGate extends OncePerRequestFilter {
     private final MessageSource messages;
     private final Assets assets;
 
-    DemoGate(DemoProgress progress, ITemplateEngine templates, MessageSource messages, Assets assets) {
+    DemoStartupFilter(DemoProgress progress, ITemplateEngine templates, MessageSource messages, Assets assets) {
         this.progress = progress;
         this.templates = templates;
         this.messages = messages;

@@ -1,0 +1,56 @@
+package org.hito.demo;
+
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A demo storyline of dated actions. Actions on the same day run in the order in which the story lists them. */
+class DatedActions implements Storyline {
+
+    private final DemoActionRunner acts;
+    private final List<Action> told;
+
+    DatedActions(DemoActionRunner acts, List<Action> told) {
+        this.acts = acts;
+        this.told = told.stream().sorted(Comparator.comparing(Action::day)).toList();
+    }
+
+    /** @param alone as for {@link Storyline#needsOwnTransaction} */
+    record Action(String by, LocalDate day, boolean alone, Runnable what) {
+
+        Action(String by, LocalDate day, Runnable what) {
+            this(by, day, false, what);
+        }
+    }
+
+    @Override
+    public int length() {
+        return told.size();
+    }
+
+    @Override
+    public @Nullable NextStep first() {
+        return due(0);
+    }
+
+    @Override
+    public @Nullable NextStep advance(NextStep nextStep) {
+        Action action = told.get(nextStep.step());
+        acts.run(action.by(), action.what());
+        return due(nextStep.step() + 1);
+    }
+
+    @Override
+    public boolean needsOwnTransaction(NextStep nextStep) {
+        return told.get(nextStep.step()).alone();
+    }
+
+    private @Nullable NextStep due(int step) {
+        if (step == told.size()) {
+            return null;
+        }
+        Action action = told.get(step);
+        return new NextStep(acts.timeOn(action.day(), action.by()), step, 0);
+    }
+}
