@@ -32,7 +32,7 @@ class DocumentRecords implements RecordDeclaration {
     private static final String SIZE = "size";
     private static final String TYPE = "mediaType";
     private static final String AT = "uploadedAt";
-    private static final Set<String> UPLOADED = Set.of(SealedFiles.UPLOADED);
+    private static final Set<String> UPLOADED = Set.of(FileIntegrityCheck.UPLOADED);
     private static final List<String> ID = List.of(DOCUMENT);
 
     private static final String TOLD =

@@ -88,7 +88,7 @@ public class FileCheck {
         FileType named = (FileType.hasExtension(name) ? FileType.ofName(name) : detect(bytes))
                 .orElseThrow(() -> new WrongFileType("problem.file-type", name));
         FileType type = named.image() ? image(bytes).orElse(named) : named;
-        wrong(name, type, content, bytes).ifPresent(reason -> {
+        rejectionReason(name, type, content, bytes).ifPresent(reason -> {
             throw new WrongFileType(reason, name);
         });
         return type;
@@ -116,7 +116,7 @@ public class FileCheck {
     }
 
     /** The message key of the reason to reject the file. */
-    private Optional<String> wrong(String name, FileType type, InputStreamSource content, TextScan bytes)
+    private Optional<String> rejectionReason(String name, FileType type, InputStreamSource content, TextScan bytes)
             throws IOException {
         if (bytes.contains(TEST_VIRUS)) {
             return Optional.of("problem.file-virus");

@@ -14,10 +14,10 @@ import org.springframework.http.HttpHeaders;
  */
 public record FileDownload(String name, String mediaType, String sha256, StoredBytes content) {
 
-    /** @throws FileChanged if the content has another hash: before the first byte, or before the last if it changes meanwhile */
+    /** @throws FileChangedException if the content has another hash: before the first byte, or before the last if it changes meanwhile */
     public void send(HttpServletResponse response) throws IOException {
         if (!content.sha256().equals(sha256)) {
-            throw new FileChanged(name);
+            throw new FileChangedException(name);
         }
         response.setContentType(mediaType);
         response.setContentLength(content.length());
@@ -30,7 +30,7 @@ public record FileDownload(String name, String mediaType, String sha256, StoredB
         response.setHeader("X-Content-Type-Options", "nosniff");
         response.setHeader("Content-Security-Policy", "sandbox; default-src 'none'");
         if (!content.writeVerified(sha256, response.getOutputStream())) {
-            throw new FileChanged(name);
+            throw new FileChangedException(name);
         }
     }
 }

@@ -63,7 +63,7 @@ class FileDownloadTest {
         byte[] content = store(length);
         flipByte(length - 1);
 
-        assertThatThrownBy(() -> download(content).send(response)).isInstanceOf(FileChanged.class);
+        assertThatThrownBy(() -> download(content).send(response)).isInstanceOf(FileChangedException.class);
 
         assertThat(response.getContentAsByteArray()).isEmpty();
         assertThat(response.getHeaderNames()).isEmpty();

@@ -4,7 +4,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.History;
-import org.hito.document.SealedFiles;
+import org.hito.document.FileIntegrityCheck;
 import org.hito.platform.Sha256;
 import org.hito.workflow.task.FormEntry;
 import org.springframework.stereotype.Component;
@@ -16,10 +16,10 @@ import tools.jackson.databind.json.JsonMapper;
 public class DossierVerifier {
 
     private final History history;
-    private final SealedFiles files;
+    private final FileIntegrityCheck files;
     private final JsonMapper json;
 
-    DossierVerifier(History history, SealedFiles files, JsonMapper json) {
+    DossierVerifier(History history, FileIntegrityCheck files, JsonMapper json) {
         this.history = history;
         this.files = files;
         this.json = json;

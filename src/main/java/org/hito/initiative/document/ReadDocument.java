@@ -9,10 +9,10 @@ import java.util.Optional;
 import java.util.UUID;
 import org.hito.document.DocumentView;
 import org.hito.document.Documents;
-import org.hito.document.FileChanged;
+import org.hito.document.FileChangedException;
 import org.hito.document.FileDownload;
 import org.hito.document.FrozenFiles;
-import org.hito.document.SealedFiles;
+import org.hito.document.FileIntegrityCheck;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.initiative.Initiative;
@@ -37,7 +37,7 @@ public class ReadDocument {
     private final InitiativeAccess access;
     private final ObjectProvider<DocumentReadRule> rules;
     private final ObjectProvider<ReadGrant> grants;
-    private final SealedFiles sealed;
+    private final FileIntegrityCheck sealed;
     private final JdbcClient jdbc;
     private final TeamAccess team;
     private final ObjectProvider<FrozenFiles> frozen;
@@ -49,7 +49,7 @@ public class ReadDocument {
             InitiativeAccess access,
             ObjectProvider<DocumentReadRule> rules,
             ObjectProvider<ReadGrant> grants,
-            SealedFiles sealed,
+            FileIntegrityCheck sealed,
             JdbcClient jdbc,
             TeamAccess team,
             ObjectProvider<FrozenFiles> frozen,
@@ -129,12 +129,12 @@ public class ReadDocument {
                 uploadedName(document), document.mediaType(), sealed.recordedHash(document), stored(document.id()));
     }
 
-    /** Streams what was uploaded; {@link FileChanged} if the stored content no longer matches the audit log. */
+    /** Streams what was uploaded; {@link FileChangedException} if the stored content no longer matches the audit log. */
     public void send(DocumentView document, HttpServletResponse response) throws IOException {
         try {
             download(document).send(response);
-        } catch (FileChanged changed) {
-            sealed.tellChanged(document);
+        } catch (FileChangedException changed) {
+            sealed.reportChanged(document);
             throw changed;
         }
     }

@@ -1,9 +1,9 @@
 package org.hito.operation.year;
 
-import org.hito.document.FileChanged;
+import org.hito.document.FileChangedException;
 
 /** Thrown if a frozen plan or report is missing or no longer matches what a body was given. */
-class PaperChanged extends FileChanged {
+class PaperChanged extends FileChangedException {
 
     private PaperChanged(String code, String name) {
         super(code, name);

@@ -19,7 +19,7 @@ import org.springframework.test.web.servlet.MockMvc;
 
 /** Checks that a file with one changed byte is not served, and that no dossier containing it is reported as intact. */
 @HitoTest
-class SealedFilesTest {
+class FileIntegrityCheckTest {
 
     private static final String EQUAL = "Huella verificada";
     private static final String DIFFERS = "La huella no coincide";

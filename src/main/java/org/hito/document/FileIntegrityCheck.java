@@ -22,7 +22,7 @@ import org.springframework.stereotype.Component;
  * nothing.
  */
 @Component
-public class SealedFiles {
+public class FileIntegrityCheck {
 
     static final String UPLOADED = "document.uploaded";
 
@@ -31,7 +31,7 @@ public class SealedFiles {
     private final Past past;
     private final JdbcClient jdbc;
 
-    SealedFiles(History history, RecordCheck records, Past past, JdbcClient jdbc) {
+    FileIntegrityCheck(History history, RecordCheck records, Past past, JdbcClient jdbc) {
         this.history = history;
         this.records = records;
         this.past = past;
@@ -60,7 +60,7 @@ public class SealedFiles {
                 .stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
         Map<String, String> sealed =
-                sealed(initiative, asked.stream().map(UUID::toString).collect(Collectors.toSet()));
+                recordedHashes(initiative, asked.stream().map(UUID::toString).collect(Collectors.toSet()));
         return ids.stream()
                 .filter(it -> !Objects.equals(found.get(it), sealed.get(it)))
                 .collect(Collectors.toSet());
@@ -69,16 +69,16 @@ public class SealedFiles {
     /** The SHA-256 (hex) in the audit log; empty if the log has no upload of this document, so that no content matches. */
     public String recordedHash(DocumentView document) {
         String id = document.id().toString();
-        return sealed(document.initiative(), Set.of(id)).getOrDefault(id, "");
+        return recordedHashes(document.initiative(), Set.of(id)).getOrDefault(id, "");
     }
 
     /** Triggers the record check for a changed file, so that pages and alarms show it without waiting for the next comparison. */
-    public void tellChanged(DocumentView document) {
+    public void reportChanged(DocumentView document) {
         AfterRequest.then(() -> records.named(
                 Set.of(), Set.of(PageFiles.KIND), Set.of(document.id().toString())));
     }
 
-    private Map<String, String> sealed(UUID initiative, Set<String> ids) {
+    private Map<String, String> recordedHashes(UUID initiative, Set<String> ids) {
         return ids.isEmpty() ? Map.of() : history.evidence(AuditStream.initiative(initiative), UPLOADED, ids);
     }
 }

@@ -4,13 +4,13 @@ import org.hito.platform.ProblemException;
 import org.springframework.http.HttpStatus;
 
 /** Thrown if a file's content no longer matches the recorded hash, so it is not served. */
-public class FileChanged extends ProblemException {
+public class FileChangedException extends ProblemException {
 
-    FileChanged(String name) {
+    FileChangedException(String name) {
         this("problem.file-changed", name);
     }
 
-    protected FileChanged(String code, Object name) {
+    protected FileChangedException(String code, Object name) {
         super(code, name);
     }
 
