@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 import org.hito.creation.phase.Registrations;
-import org.hito.finance.contribution.PhaseResources;
+import org.hito.finance.contribution.PhaseContributions;
 import org.hito.form.FormData;
 import org.hito.organisation.register.ActorFacts;
 import org.hito.organisation.register.ActorRegister;
@@ -35,7 +35,7 @@ class InitiativeDataImporter {
 
     private final ActorRegister register;
     private final ActorTaxIds taxIds;
-    private final PhaseResources resources;
+    private final PhaseContributions resources;
     private final Registrations registrations;
     private final FormEntries entries;
     private final DeployedForms forms;
@@ -46,7 +46,7 @@ class InitiativeDataImporter {
     InitiativeDataImporter(
             ActorRegister register,
             ActorTaxIds taxIds,
-            PhaseResources resources,
+            PhaseContributions resources,
             Registrations registrations,
             FormEntries entries,
             DeployedForms forms,
@@ -86,15 +86,15 @@ class InitiativeDataImporter {
                         it.until()))
                 .toList();
         if (!commitments.isEmpty()) {
-            resources.committed(initiative, commitments, form.decidedM1());
+            resources.recordCommitments(initiative, commitments, form.decidedM1());
             saveAnswers(
                     initiative,
                     "record-commitments",
                     "commitments",
                     asRegistered(data.path("commitments"), "actor", registered));
         }
-        List<PhaseResources.Told> money = orEmpty(form.cash()).stream()
-                .map(it -> new PhaseResources.Told(
+        List<PhaseContributions.SecuredResource> money = orEmpty(form.cash()).stream()
+                .map(it -> new PhaseContributions.SecuredResource(
                         registered.apply(it.contributor()),
                         it.source(),
                         null,
@@ -106,7 +106,7 @@ class InitiativeDataImporter {
                         it.purpose()))
                 .toList();
         if (!money.isEmpty()) {
-            resources.secured(initiative, money);
+            resources.recordResources(initiative, money);
             saveAnswers(initiative, "secure-resources", "cash", asRegistered(data.path("cash"), "contributor", registered));
         }
         if (!orEmpty(form.actions()).isEmpty()) {

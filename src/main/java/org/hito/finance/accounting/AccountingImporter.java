@@ -8,7 +8,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.Contributions;
-import org.hito.finance.contribution.ProjectsFunded;
+import org.hito.finance.contribution.FundedProjectLookup;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.TeamAccess;
@@ -37,7 +37,7 @@ public class AccountingImporter implements Importer {
 
     private final Imports imports;
     private final Contributions contributions;
-    private final ProjectsFunded projects;
+    private final FundedProjectLookup projects;
     private final Organisations organisations;
     private final InitiativeAccess access;
     private final TeamAccess team;
@@ -46,7 +46,7 @@ public class AccountingImporter implements Importer {
     AccountingImporter(
             Imports imports,
             Contributions contributions,
-            ProjectsFunded projects,
+            FundedProjectLookup projects,
             Organisations organisations,
             InitiativeAccess access,
             TeamAccess team,

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import org.hito.finance.accounting.AccountingReport.ReportedRow;
 import org.hito.finance.accounting.AccountingReport.RowOutcome;
 import org.hito.finance.contribution.Contributions;
-import org.hito.finance.contribution.ProjectsFunded;
+import org.hito.finance.contribution.FundedProjectLookup;
 import org.hito.finance.contribution.RecordReceipt;
 import org.hito.finance.contribution.SpendContribution;
 import org.hito.finance.ledger.Movement;
@@ -42,14 +42,14 @@ class RowRecorder {
             "purpose", AccountingField.CATEGORY);
 
     private final FormCommands commands;
-    private final ProjectsFunded projects;
+    private final FundedProjectLookup projects;
     private final MessageSource texts;
     private final Savepoints savepoints;
     private final Contributions contributions;
 
     RowRecorder(
             FormCommands commands,
-            ProjectsFunded projects,
+            FundedProjectLookup projects,
             MessageSource texts,
             Savepoints savepoints,
             Contributions contributions) {

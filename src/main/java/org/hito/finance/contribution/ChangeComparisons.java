@@ -14,25 +14,25 @@ final class ChangeComparisons {
     private static final String ID = "contribution";
 
     private static final Map<String, PledgeChange.Kind> KINDS = Map.of(
-            ContributionTrail.CORRECTED, PledgeChange.Kind.CORRECTED,
-            ContributionTrail.RESCHEDULED, PledgeChange.Kind.RESCHEDULED,
-            ContributionTrail.WRITTEN_OFF, PledgeChange.Kind.WRITTEN_OFF);
+            ContributionAuditWriter.CORRECTED, PledgeChange.Kind.CORRECTED,
+            ContributionAuditWriter.RESCHEDULED, PledgeChange.Kind.RESCHEDULED,
+            ContributionAuditWriter.WRITTEN_OFF, PledgeChange.Kind.WRITTEN_OFF);
 
     private ChangeComparisons() {}
 
     static List<Comparison> of(AuditedRows rows) {
         return List.of(
                 changes(rows),
-                annulled(rows, Contribution.TYPE, ContributionTrail.ANNULLED, "id AS page FROM contribution"),
+                annulled(rows, Contribution.TYPE, ContributionAuditWriter.ANNULLED, "id AS page FROM contribution"),
                 annulled(
                         rows,
                         PledgeChange.WRITE_OFF,
-                        ContributionTrail.WRITE_OFF_ANNULLED,
+                        ContributionAuditWriter.WRITE_OFF_ANNULLED,
                         "contribution AS page FROM contribution_change"),
                 annulled(
                         rows,
                         LedgerEntry.TYPE,
-                        ContributionTrail.MOVEMENT_ANNULLED,
+                        ContributionAuditWriter.MOVEMENT_ANNULLED,
                         "contribution AS page FROM contribution_movement"));
     }
 

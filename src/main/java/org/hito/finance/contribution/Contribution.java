@@ -13,7 +13,7 @@ import org.hito.platform.StateMoved;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A pledge with the sums of its receipts and direct expenses. {@link Promise} describes its terms. {@link Balances} adds its share of a
+ * A pledge with the sums of its receipts and direct expenses. {@link PledgeTerms} describes its terms. {@link Balances} adds its share of a
  * project's expenses.
  *
  * @param project null if it is for the initiative itself
@@ -34,7 +34,7 @@ public record Contribution(
         @Nullable ActorKind contributorKind,
         ContributionSource source,
         @Nullable InKind inKind,
-        @Nullable Measure measure,
+        @Nullable InKindMeasure measure,
         BigDecimal amount,
         String currency,
         boolean signed,

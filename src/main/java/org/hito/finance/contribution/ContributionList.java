@@ -32,10 +32,10 @@ public class ContributionList implements SubjectLoader<Contribution> {
 
     private final ContributionTable table;
     private final TeamAccess access;
-    private final ProjectsFunded projects;
+    private final FundedProjectLookup projects;
     private final Past past;
 
-    ContributionList(ContributionTable table, TeamAccess access, ProjectsFunded projects, Past past) {
+    ContributionList(ContributionTable table, TeamAccess access, FundedProjectLookup projects, Past past) {
         this.table = table;
         this.access = access;
         this.projects = projects;
@@ -43,11 +43,11 @@ public class ContributionList implements SubjectLoader<Contribution> {
     }
 
     /** Returns the contribution if the current user is in its initiative's team or is an auditor. */
-    public Contribution seen(UUID id) {
-        return past.there("contribution", id, () -> known(id));
+    public Contribution readable(UUID id) {
+        return past.there("contribution", id, () -> loadReadable(id));
     }
 
-    private Contribution known(UUID id) {
+    private Contribution loadReadable(UUID id) {
         Contribution contribution = table.find(id).orElseThrow(() -> new NotFound(NOT_FOUND));
         if (!access.readsConfidential(contribution.initiative())) {
             throw new NotFound(NOT_FOUND);
@@ -73,7 +73,7 @@ public class ContributionList implements SubjectLoader<Contribution> {
 
     @Override
     public Contribution find(Target target) {
-        return seen(target.id(NOT_FOUND));
+        return readable(target.id(NOT_FOUND));
     }
 
     /** The project is locked before the contribution, as everywhere else. */

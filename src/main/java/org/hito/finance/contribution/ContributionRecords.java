@@ -40,8 +40,8 @@ class ContributionRecords implements RecordDeclaration {
     private static final Set<String> TERMS = Set.of(
             "actor.contribution-recorded",
             "actor.contribution-changed",
-            ContributionTrail.CORRECTED,
-            ContributionTrail.RESCHEDULED);
+            ContributionAuditWriter.CORRECTED,
+            ContributionAuditWriter.RESCHEDULED);
 
     private static final List<String> GIVEN_IN_KIND = List.of("quantity", "unit", "valuation", "documents");
 
@@ -104,13 +104,13 @@ class ContributionRecords implements RecordDeclaration {
                                 "actor.contribution-spending-refused",
                                 "actor.contribution-spent",
                                 "actor.contribution-withdrawn",
-                                ContributionTrail.CORRECTED,
-                                ContributionTrail.RESCHEDULED,
-                                ContributionTrail.WRITTEN_OFF,
-                                ContributionTrail.ANNULLED,
+                                ContributionAuditWriter.CORRECTED,
+                                ContributionAuditWriter.RESCHEDULED,
+                                ContributionAuditWriter.WRITTEN_OFF,
+                                ContributionAuditWriter.ANNULLED,
                                 AnnulledPledges.REMOVED,
-                                ContributionTrail.WRITE_OFF_ANNULLED,
-                                ContributionTrail.MOVEMENT_ANNULLED)
+                                ContributionAuditWriter.WRITE_OFF_ANNULLED,
+                                ContributionAuditWriter.MOVEMENT_ANNULLED)
                         .with(contributionEvents())
                         .retainedAs(MONEY)
                         .ownedBy("initiative")
@@ -118,7 +118,7 @@ class ContributionRecords implements RecordDeclaration {
                         .page("/contributions/{id}")
                         .listedOn("/initiatives/{id}/funding")
                         .titledByNameOf("organisation", "organisation")
-                        .linkedBy("contribution", 70, contributions::seen)
+                        .linkedBy("contribution", 70, contributions::readable)
                         .files(
                                 PageFiles.of(
                                         "/contributions/{id}",
@@ -165,12 +165,12 @@ class ContributionRecords implements RecordDeclaration {
                 .on(
                         "changed",
                         "actor.contribution-changed",
-                        ContributionTrail.CORRECTED,
-                        ContributionTrail.RESCHEDULED,
-                        ContributionTrail.WRITTEN_OFF,
-                        ContributionTrail.WRITE_OFF_ANNULLED)
-                .on("annulled", ContributionTrail.ANNULLED)
-                .on("movement-annulled", ContributionTrail.MOVEMENT_ANNULLED)
+                        ContributionAuditWriter.CORRECTED,
+                        ContributionAuditWriter.RESCHEDULED,
+                        ContributionAuditWriter.WRITTEN_OFF,
+                        ContributionAuditWriter.WRITE_OFF_ANNULLED)
+                .on("annulled", ContributionAuditWriter.ANNULLED)
+                .on("movement-annulled", ContributionAuditWriter.MOVEMENT_ANNULLED)
                 .on("received", "actor.contribution-received")
                 .on("expense-recorded", "actor.contribution-spent")
                 .on("withdrawn", "actor.contribution-withdrawn", "actor.contribution-dropped")
@@ -237,13 +237,13 @@ class ContributionRecords implements RecordDeclaration {
                                 ID,
                                 Set.of("actor.contribution-withdrawn", "actor.contribution-dropped"),
                                 List.of(ID),
-                                List.of(ContributionTrail.WITHDRAWN_AT),
+                                List.of(ContributionAuditWriter.WITHDRAWN_AT),
                                 COPY,
                                 of(
                                         """
                                         SELECT id AS contribution, initiative, withdrawn_at AS "withdrawnAt" FROM contribution WHERE withdrawn_at IS NOT NULL
                                         """))
-                        .since(ContributionTrail.WITHDRAWN_AT),
+                        .since(ContributionAuditWriter.WITHDRAWN_AT),
                 // includes receipts declared in the pledge's own form, which have no audit entry
                 new Comparison(
                                 ID,
@@ -252,7 +252,7 @@ class ContributionRecords implements RecordDeclaration {
                                         "actor.contribution-changed",
                                         "actor.contribution-received",
                                         "actor.contribution-spent",
-                                        ContributionTrail.MOVEMENT_ANNULLED),
+                                        ContributionAuditWriter.MOVEMENT_ANNULLED),
                                 List.of(ID),
                                 List.of("received", "project"),
                                 LAST,

@@ -84,15 +84,15 @@ class ContributionTable {
 
     /** Returns the active contributions to an initiative and its projects, sorted by contributor. */
     List<Contribution> of(UUID initiative) {
-        return standing("initiative = ?", initiative);
+        return active("initiative = ?", initiative);
     }
 
     List<Contribution> ofAll(Collection<UUID> initiatives) {
-        return standing("initiative = ANY (CAST((SELECT ?) AS uuid[]))", (Object) initiatives.toArray(UUID[]::new));
+        return active("initiative = ANY (CAST((SELECT ?) AS uuid[]))", (Object) initiatives.toArray(UUID[]::new));
     }
 
     List<Contribution> all(Collection<UUID> ids) {
-        return standing("id = ANY (?)", (Object) ids.toArray(UUID[]::new));
+        return active("id = ANY (?)", (Object) ids.toArray(UUID[]::new));
     }
 
     /** The annulled ones that a form has entered. */
@@ -104,22 +104,22 @@ class ContributionTable {
     }
 
     List<Contribution> ofProject(UUID project) {
-        return ReadOnce.read(new OfProject(project), () -> standing("project = ?", project));
+        return ReadOnce.read(new OfProject(project), () -> active("project = ?", project));
     }
 
     private record OfProject(UUID id) {}
 
     List<Contribution> ofOrganisation(UUID organisation) {
-        return standing("organisation = ?", organisation);
+        return active("organisation = ?", organisation);
     }
 
     /** Returns the active contributions that were entered in the given form. */
-    List<Contribution> toldBy(UUID initiative, @Nullable UUID project, String form) {
-        return standing(
+    List<Contribution> enteredInForm(UUID initiative, @Nullable UUID project, String form) {
+        return active(
                 "initiative = ? AND project IS NOT DISTINCT FROM ?::uuid AND told_by = ?", initiative, project, form);
     }
 
-    private List<Contribution> standing(String which, @Nullable Object... params) {
+    private List<Contribution> active(String which, @Nullable Object... params) {
         return jdbc.sql(select() + " WHERE NOT withdrawn AND NOT annulled AND " + which
                         + " ORDER BY lower(contributor COLLATE \"es-x-icu\"), promised_at, id")
                 .params(Arrays.asList(params))
@@ -160,13 +160,13 @@ class ContributionTable {
         return query.query(ROW).list();
     }
 
-    void add(UUID id, UUID initiative, @Nullable UUID project, String form, Promise promise, Instant now) {
+    void add(UUID id, UUID initiative, @Nullable UUID project, String form, PledgeTerms pledgeTerms, Instant now) {
         List<@Nullable Object> values = new ArrayList<>(List.of(id, initiative));
         values.add(project);
-        values.addAll(facts(promise));
+        values.addAll(columnValues(pledgeTerms));
         values.add(form);
         values.add(Timestamp.from(now));
-        values.add(promise.pledgedOn());
+        values.add(pledgeTerms.pledgedOn());
         jdbc.sql(
                         """
                         INSERT INTO contribution (id, initiative, project, organisation, source, in_kind, quantity, unit, valuation, amount,
@@ -177,9 +177,9 @@ class ContributionTable {
                 .update();
     }
 
-    void change(UUID id, Promise promise) {
-        List<@Nullable Object> values = facts(promise);
-        values.add(promise.due());
+    void change(UUID id, PledgeTerms pledgeTerms) {
+        List<@Nullable Object> values = columnValues(pledgeTerms);
+        values.add(pledgeTerms.due());
         values.add(id);
         jdbc.sql(
                         """
@@ -211,15 +211,15 @@ class ContributionTable {
                 .update();
     }
 
-    private static List<@Nullable Object> facts(Promise it) {
-        Measure measure = it.measure();
+    private static List<@Nullable Object> columnValues(PledgeTerms it) {
+        InKindMeasure inKindMeasure = it.measure();
         List<@Nullable Object> facts = new ArrayList<>();
         facts.add(it.organisation());
         facts.add(it.source().name());
         facts.add(name(it.inKind()));
-        facts.add(measure == null ? null : measure.quantity());
-        facts.add(measure == null ? null : measure.unit());
-        facts.add(measure == null ? null : measure.valuation().name());
+        facts.add(inKindMeasure == null ? null : inKindMeasure.quantity());
+        facts.add(inKindMeasure == null ? null : inKindMeasure.unit());
+        facts.add(inKindMeasure == null ? null : inKindMeasure.valuation().name());
         facts.add(it.amount());
         facts.add(it.currency());
         facts.add(it.signed());

@@ -36,7 +36,7 @@ public class Contributions {
 
     private final ContributionTable table;
     private final MovementTable movements;
-    private final ContributionTrail trail;
+    private final ContributionAuditWriter auditLog;
     private final CurrentActor currentActor;
     private final CommunityCalendar calendar;
     private final Clock clock;
@@ -46,7 +46,7 @@ public class Contributions {
     Contributions(
             ContributionTable table,
             MovementTable movements,
-            ContributionTrail trail,
+            ContributionAuditWriter auditLog,
             CurrentActor currentActor,
             CommunityCalendar calendar,
             Clock clock,
@@ -54,7 +54,7 @@ public class Contributions {
             PledgeChanges pledgeChanges) {
         this.table = table;
         this.movements = movements;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.currentActor = currentActor;
         this.calendar = calendar;
         this.clock = clock;
@@ -108,22 +108,22 @@ public class Contributions {
      * @param form the form in which it was entered
      */
     @Transactional(propagation = Propagation.MANDATORY)
-    public Contribution promise(UUID initiative, @Nullable UUID project, String form, Promise promise) {
-        return promise(initiative, project, form, promise, null);
+    public Contribution pledge(UUID initiative, @Nullable UUID project, String form, PledgeTerms pledgeTerms) {
+        return pledge(initiative, project, form, pledgeTerms, null);
     }
 
     /** @param grounds the reason for a pledge in a closed year */
-    Contribution promise(
-            UUID initiative, @Nullable UUID project, String form, Promise promise, @Nullable String grounds) {
-        LocalDate day = Objects.requireNonNullElseGet(promise.pledgedOn(), calendar::today);
-        changes.announce(initiative, grounds, day, Objects.requireNonNullElse(promise.due(), day));
+    Contribution pledge(
+            UUID initiative, @Nullable UUID project, String form, PledgeTerms pledgeTerms, @Nullable String grounds) {
+        LocalDate day = Objects.requireNonNullElseGet(pledgeTerms.pledgedOn(), calendar::today);
+        changes.announce(initiative, grounds, day, Objects.requireNonNullElse(pledgeTerms.due(), day));
         UUID id = UUID.randomUUID();
-        table.add(id, initiative, project, form, promise, now());
-        if (promise.received()) {
-            receive(id, form, day, promise.amount(), promise.purpose());
+        table.add(id, initiative, project, form, pledgeTerms, now());
+        if (pledgeTerms.received()) {
+            receive(id, form, day, pledgeTerms.amount(), pledgeTerms.purpose());
         }
         Contribution made = get(id);
-        trail.promised(made, movements.byForm(id));
+        auditLog.promised(made, movements.byForm(id));
         return made;
     }
 
@@ -133,68 +133,68 @@ public class Contributions {
      * has since corrected or annulled outside the form does not undo that change.
      */
     @Transactional(propagation = Propagation.MANDATORY)
-    public void stand(UUID initiative, @Nullable UUID project, String form, Collection<Promise> told) {
-        List<Contribution> known = new ArrayList<>(table.toldBy(initiative, project, form));
-        List<Promise> rest = new ArrayList<>(told);
+    public void syncWithForm(UUID initiative, @Nullable UUID project, String form, Collection<PledgeTerms> told) {
+        List<Contribution> known = new ArrayList<>(table.enteredInForm(initiative, project, form));
+        List<PledgeTerms> rest = new ArrayList<>(told);
         Map<UUID, Set<String>> earlier =
                 pledgeChanges.earlierTerms(known.stream().map(Contribution::id).toList());
-        rest.removeIf(promise -> taken(
+        rest.removeIf(pledgeTerms -> removeMatch(
                         known,
-                        promise,
-                        (row, it) -> !row.tells(it)
+                        pledgeTerms,
+                        (row, it) -> !row.hasSameTerms(it)
                                 && earlier.getOrDefault(it.id(), Set.of()).contains(row.terms()))
                 .isPresent());
-        rest.removeIf(promise -> taken(known, promise, Promise::tells)
-                .map(it -> received(it, form, promise))
+        rest.removeIf(pledgeTerms -> removeMatch(known, pledgeTerms, PledgeTerms::hasSameTerms)
+                .map(it -> received(it, form, pledgeTerms))
                 .isPresent());
-        rest.removeIf(promise -> taken(known, promise, Promise::corrects)
-                .map(it -> changed(it, form, promise))
+        rest.removeIf(pledgeTerms -> removeMatch(known, pledgeTerms, PledgeTerms::corrects)
+                .map(it -> changed(it, form, pledgeTerms))
                 .isPresent());
         if (!rest.isEmpty()) {
             List<Contribution> annulled = new ArrayList<>(table.annulled(initiative, form));
             annulled.removeIf(it -> !Objects.equals(it.project(), project));
-            rest.removeIf(promise -> taken(annulled, promise, Promise::tells).isPresent());
+            rest.removeIf(pledgeTerms -> removeMatch(annulled, pledgeTerms, PledgeTerms::hasSameTerms).isPresent());
         }
-        rest.forEach(promise -> promise(initiative, project, form, promise));
-        known.stream().filter(it -> movements.besides(it.id(), form) == 0).forEach(this::drop);
+        rest.forEach(pledgeTerms -> pledge(initiative, project, form, pledgeTerms));
+        known.stream().filter(it -> movements.countOutsideForm(it.id(), form) == 0).forEach(this::drop);
     }
 
     void drop(Contribution it) {
         changes.announce(it.initiative(), null, it.day(), it.expectedOn());
         Instant now = now();
         table.withdraw(it.id(), now);
-        trail.dropped(it, now);
+        auditLog.dropped(it, now);
     }
 
-    private static Optional<Contribution> taken(
-            List<Contribution> known, Promise promise, BiPredicate<Promise, Contribution> same) {
+    private static Optional<Contribution> removeMatch(
+            List<Contribution> known, PledgeTerms pledgeTerms, BiPredicate<PledgeTerms, Contribution> same) {
         Optional<Contribution> found =
-                known.stream().filter(it -> same.test(promise, it)).findFirst();
+                known.stream().filter(it -> same.test(pledgeTerms, it)).findFirst();
         found.ifPresent(known::remove);
         return found;
     }
 
-    private Contribution changed(Contribution before, String form, Promise promise) {
+    private Contribution changed(Contribution before, String form, PledgeTerms pledgeTerms) {
         changes.announce(
                 before.initiative(),
                 null,
                 before.day(),
                 before.expectedOn(),
-                Objects.requireNonNullElse(promise.due(), before.day()));
-        table.change(before.id(), promise);
-        told(before, get(before.id()), form, promise);
+                Objects.requireNonNullElse(pledgeTerms.due(), before.day()));
+        table.change(before.id(), pledgeTerms);
+        applyReceivedStatus(before, get(before.id()), form, pledgeTerms);
         Contribution after = get(before.id());
-        trail.changed(before, after, movements.byForm(before.id()));
+        auditLog.changed(before, after, movements.byForm(before.id()));
         return after;
     }
 
     /** Handles a row that differs at most in whether it was received, which no other audit entry would record. */
-    private Contribution received(Contribution before, String form, Promise promise) {
-        if (!told(before, before, form, promise)) {
+    private Contribution received(Contribution before, String form, PledgeTerms pledgeTerms) {
+        if (!applyReceivedStatus(before, before, form, pledgeTerms)) {
             return before;
         }
         Contribution after = get(before.id());
-        trail.changed(before, after, movements.byForm(before.id()));
+        auditLog.changed(before, after, movements.byForm(before.id()));
         return after;
     }
 
@@ -202,20 +202,20 @@ public class Contributions {
      * Applies the form's "received" status, unless users have recorded other movements. Returns true if that changed
      * anything.
      */
-    private boolean told(Contribution before, Contribution now, String form, Promise promise) {
-        boolean same = promise.received() == (before.received().signum() > 0)
+    private boolean applyReceivedStatus(Contribution before, Contribution now, String form, PledgeTerms pledgeTerms) {
+        boolean same = pledgeTerms.received() == (before.received().signum() > 0)
                 && before.amount().compareTo(now.amount()) == 0;
         // A receipt that the form holds but that no longer counts was annulled by hand.
         boolean annulled = before.received().signum() == 0
                 && !same
                 && !movements.byForm(now.id()).isEmpty();
-        if (same || annulled || movements.besides(now.id(), form) > 0) {
+        if (same || annulled || movements.countOutsideForm(now.id(), form) > 0) {
             return false;
         }
         LocalDate day = Objects.requireNonNullElseGet(now.pledgedOn(), calendar::today);
         changes.announce(now.initiative(), null, now.day(), day);
         movements.undo(now.id(), form);
-        if (promise.received()) {
+        if (pledgeTerms.received()) {
             receive(now.id(), form, day, now.amount(), now.purpose());
         }
         return true;

@@ -22,14 +22,14 @@ import org.springframework.stereotype.Component;
 class ContributionsOfFirm implements AboutOrganisation, ContributionHistory {
 
     private final ContributionTable contributions;
-    private final ContributionWords words;
+    private final ContributionStatusLabels words;
     private final Amounts amounts;
     private final MessageSource messages;
     private final ContributionList list;
 
     ContributionsOfFirm(
             ContributionTable contributions,
-            ContributionWords words,
+            ContributionStatusLabels words,
             Amounts amounts,
             MessageSource messages,
             ContributionList list) {
@@ -41,7 +41,7 @@ class ContributionsOfFirm implements AboutOrganisation, ContributionHistory {
     }
 
     @Override
-    public Optional<Section> toItself(Organisation organisation) {
+    public Optional<Section> selfServiceSection(Organisation organisation) {
         List<Contribution> gave = contributions.ofOrganisation(organisation.id());
         return gave.isEmpty()
                 ? Optional.empty()

@@ -17,7 +17,7 @@ import org.hito.finance.ledger.LedgerEntry;
 import org.hito.finance.ledger.Movement;
 import org.hito.finance.ledger.ProjectExpenses;
 import org.hito.finance.ledger.Spending;
-import org.hito.finance.period.DirectorNotices;
+import org.hito.finance.period.DirectorMoneyNotifier;
 import org.hito.finance.period.MoneyChanges;
 import org.hito.form.FieldError;
 import org.hito.initiative.TeamAccess;
@@ -70,12 +70,12 @@ class EntryCorrections implements Correctable<LedgerEntry> {
     private final MovementDoubts doubts;
     private final ProjectExpenses expenses;
     private final PledgeEdits pledges;
-    private final ProjectsFunded projects;
+    private final FundedProjectLookup projects;
     private final MoneyChanges changes;
     private final Annulments annulments;
-    private final ContributionTrail trail;
+    private final ContributionAuditWriter auditLog;
     private final TeamAccess team;
-    private final DirectorNotices director;
+    private final DirectorMoneyNotifier director;
 
     EntryCorrections(
             LedgerEntries entries,
@@ -88,12 +88,12 @@ class EntryCorrections implements Correctable<LedgerEntry> {
             MovementDoubts doubts,
             ProjectExpenses expenses,
             PledgeEdits pledges,
-            ProjectsFunded projects,
+            FundedProjectLookup projects,
             MoneyChanges changes,
             Annulments annulments,
-            ContributionTrail trail,
+            ContributionAuditWriter auditLog,
             TeamAccess team,
-            DirectorNotices director) {
+            DirectorMoneyNotifier director) {
         this.entries = entries;
         this.titles = titles;
         this.form = form;
@@ -107,7 +107,7 @@ class EntryCorrections implements Correctable<LedgerEntry> {
         this.projects = projects;
         this.changes = changes;
         this.annulments = annulments;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.team = team;
         this.director = director;
     }
@@ -228,7 +228,7 @@ class EntryCorrections implements Correctable<LedgerEntry> {
     private void annul(
             LedgerEntry entry, @Nullable Contribution contribution, String grounds, @Nullable UUID replacedBy) {
         AuditEntry logged =
-                contribution == null ? ProjectExpenses.annulled(entry) : trail.annulled(contribution, entry);
+                contribution == null ? ProjectExpenses.annulled(entry) : auditLog.annulled(contribution, entry);
         annulments.add(type(), entry.id(), grounds, replacedBy, logged);
     }
 

@@ -22,11 +22,11 @@ class EntryLimits {
     private final LedgerEntries entries;
     private final EntryTitles titles;
     private final Spendings spendings;
-    private final ProjectsFunded projects;
+    private final FundedProjectLookup projects;
     private final Amounts amounts;
 
     EntryLimits(
-            LedgerEntries entries, EntryTitles titles, Spendings spendings, ProjectsFunded projects, Amounts amounts) {
+            LedgerEntries entries, EntryTitles titles, Spendings spendings, FundedProjectLookup projects, Amounts amounts) {
         this.entries = entries;
         this.titles = titles;
         this.spendings = spendings;

@@ -9,7 +9,7 @@ import org.hito.annulment.batch.ImportReversal;
 import org.hito.annulment.batch.KeptReason;
 import org.hito.annulment.batch.UnchangedRecords;
 import org.hito.finance.ledger.LedgerEntry;
-import org.hito.finance.period.DirectorNotices;
+import org.hito.finance.period.DirectorMoneyNotifier;
 import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.upload.ImportProgress;
 import org.springframework.context.MessageSource;
@@ -21,14 +21,14 @@ class EntryReversal implements ImportReversal {
 
     private final UnchangedRecords unchanged;
     private final EntryCorrections entries;
-    private final DirectorNotices director;
+    private final DirectorMoneyNotifier director;
     private final ImportProgress progress;
     private final MessageSource texts;
 
     EntryReversal(
             UnchangedRecords unchanged,
             EntryCorrections entries,
-            DirectorNotices director,
+            DirectorMoneyNotifier director,
             ImportProgress progress,
             MessageSource texts) {
         this.unchanged = unchanged;

@@ -30,22 +30,22 @@ public interface FundedProjects {
     /** Runs the command {@code record-spending} with these answers, as the current user. */
     UUID recordExpense(UUID project, ObjectNode answers);
 
-    boolean knows(UUID project);
+    boolean exists(UUID project);
 
     /** Locks the project until the transaction ends. */
     void lock(UUID project);
 
     /** The permission to pledge to the project. */
-    Permission takes(UUID project);
+    Permission mayPledge(UUID project);
 
     /** The permission to record receipts and expenses for the project's contributions. */
-    Permission moves(UUID project);
+    Permission mayMoveMoney(UUID project);
 
     /** The permission to spend from this contribution. */
-    Permission spends(Contribution of);
+    Permission maySpend(Contribution of);
 
     /** The permission to withdraw a contribution, which the project may depend on. */
-    Permission spares(Contribution it);
+    Permission mayWithdraw(Contribution it);
 
     /** Returns the message key that explains why the project's money is frozen and what to do; empty if it is not frozen. */
     Optional<String> frozen(UUID project);
@@ -69,5 +69,5 @@ public interface FundedProjects {
     String inGroupCondition(SearchScope scope, String column);
 
     /** Whether the payee is one of the project's beneficiary firms (Q21). */
-    boolean benefits(Contribution of, String payee);
+    boolean paysBeneficiary(Contribution of, String payee);
 }

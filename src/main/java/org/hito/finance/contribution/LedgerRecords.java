@@ -28,9 +28,9 @@ class LedgerRecords implements RecordDeclaration {
 
     private final ContributionTable contributions;
     private final Balances balances;
-    private final ProjectsFunded funded;
+    private final FundedProjectLookup funded;
 
-    LedgerRecords(ContributionTable contributions, Balances balances, ProjectsFunded funded) {
+    LedgerRecords(ContributionTable contributions, Balances balances, FundedProjectLookup funded) {
         this.contributions = contributions;
         this.balances = balances;
         this.funded = funded;

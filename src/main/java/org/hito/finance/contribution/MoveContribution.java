@@ -31,11 +31,11 @@ class MoveContribution {
     private final Contributions contributions;
     private final MovementTable table;
     private final Spendings spendings;
-    private final ProjectsFunded projects;
+    private final FundedProjectLookup projects;
     private final MovementDoubts doubts;
     private final MoneyChanges changes;
-    private final MoneyRefusals refusals;
-    private final ContributionTrail trail;
+    private final RejectedMovementLogger refusals;
+    private final ContributionAuditWriter auditLog;
     private final CurrentActor currentActor;
     private final CommunityCalendar calendar;
     private final Clock clock;
@@ -44,11 +44,11 @@ class MoveContribution {
             Contributions contributions,
             MovementTable table,
             Spendings spendings,
-            ProjectsFunded projects,
+            FundedProjectLookup projects,
             MovementDoubts doubts,
             MoneyChanges changes,
-            MoneyRefusals refusals,
-            ContributionTrail trail,
+            RejectedMovementLogger refusals,
+            ContributionAuditWriter auditLog,
             CurrentActor currentActor,
             CommunityCalendar calendar,
             Clock clock) {
@@ -59,7 +59,7 @@ class MoveContribution {
         this.doubts = doubts;
         this.changes = changes;
         this.refusals = refusals;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.currentActor = currentActor;
         this.calendar = calendar;
         this.clock = clock;
@@ -82,7 +82,7 @@ class MoveContribution {
 
     /** @param limit throws if the movement exceeds what may be received or spent */
     Contribution record(Movement.Kind kind, Contribution contribution, FormInput input, Consumer<Movement> limit) {
-        return refusals.telling(
+        return refusals.runAndLogRejection(
                 () -> {
                     MovementForm form =
                             input.validate(MovementForm.class, answers -> check(kind, contribution, answers));
@@ -94,7 +94,7 @@ class MoveContribution {
                     return contributions.get(contribution.id());
                 },
                 input.raw(),
-                () -> trail.refused(contribution, kind));
+                () -> auditLog.refused(contribution, kind));
     }
 
     /** An expense within a project's budget is also stored as an expense of the project, with the same id. */
@@ -103,7 +103,7 @@ class MoveContribution {
         if (it.kind() == Movement.Kind.SPENT && contribution.inProjectBudget()) {
             spendings.add(Spending.of(Objects.requireNonNull(contribution.project()), it, null, contribution.id()));
         }
-        trail.record(trail.moved(contribution, it).evidence(evidence));
+        auditLog.record(auditLog.moved(contribution, it).evidence(evidence));
     }
 
     Movement movement(Movement.Kind kind, UUID contribution, MovementForm form) {

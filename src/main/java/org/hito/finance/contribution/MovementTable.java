@@ -75,7 +75,7 @@ class MovementTable {
     }
 
     /** Counts the receipts and expenses that were not entered in the given form. */
-    int besides(UUID contribution, String form) {
+    int countOutsideForm(UUID contribution, String form) {
         return jdbc.sql(
                         "SELECT count(*) FROM contribution_movement it WHERE contribution = ? AND NOT undone AND told_by <> ? AND "
                                 + NOT_ANNULLED)

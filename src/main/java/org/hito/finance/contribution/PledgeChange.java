@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param writtenOff zero unless it is a write-off
  * @param fields the keys, in the form {@code record-contribution}, of the terms that it changed
- * @param termsBefore see {@link Promise#terms}
+ * @param termsBefore see {@link PledgeTerms#terms}
  */
 public record PledgeChange(
         UUID id,

@@ -74,7 +74,7 @@ public class PledgeChanges {
                 fields,
                 before.amount(),
                 before.due(),
-                Promise.of(before).terms(),
+                PledgeTerms.of(before).terms(),
                 grounds,
                 currentActor.person(),
                 clock.instant(),

@@ -14,7 +14,7 @@ import org.hito.finance.ledger.AmountDoubts;
 import org.hito.finance.ledger.EntryTitles;
 import org.hito.finance.ledger.LedgerEntries;
 import org.hito.finance.ledger.LedgerEntry;
-import org.hito.finance.period.DirectorNotices;
+import org.hito.finance.period.DirectorMoneyNotifier;
 import org.hito.finance.period.MoneyChanges;
 import org.hito.initiative.TeamAccess;
 import org.hito.organisation.correction.FormerContributors;
@@ -40,9 +40,9 @@ class PledgeCorrections implements Correctable<Contribution> {
     private final AmountDoubts doubts;
     private final MoneyChanges changes;
     private final Annulments annulments;
-    private final ContributionTrail trail;
+    private final ContributionAuditWriter auditLog;
     private final TeamAccess team;
-    private final DirectorNotices director;
+    private final DirectorMoneyNotifier director;
     private final CommunityCalendar calendar;
     private final FormerContributors former;
 
@@ -57,9 +57,9 @@ class PledgeCorrections implements Correctable<Contribution> {
             AmountDoubts doubts,
             MoneyChanges changes,
             Annulments annulments,
-            ContributionTrail trail,
+            ContributionAuditWriter auditLog,
             TeamAccess team,
-            DirectorNotices director,
+            DirectorMoneyNotifier director,
             CommunityCalendar calendar,
             FormerContributors former) {
         this.list = list;
@@ -72,7 +72,7 @@ class PledgeCorrections implements Correctable<Contribution> {
         this.doubts = doubts;
         this.changes = changes;
         this.annulments = annulments;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.team = team;
         this.director = director;
         this.calendar = calendar;
@@ -86,7 +86,7 @@ class PledgeCorrections implements Correctable<Contribution> {
 
     @Override
     public Contribution find(UUID id) {
-        return list.seen(id);
+        return list.readable(id);
     }
 
     @Override
@@ -129,7 +129,7 @@ class PledgeCorrections implements Correctable<Contribution> {
     public void annul(Contribution pledge, String grounds) {
         requireUnused(pledge);
         changes.announce(pledge.initiative(), grounds, pledge.day(), pledge.expectedOn());
-        annulments.add(type(), pledge.id(), grounds, null, trail.annulled(pledge));
+        annulments.add(type(), pledge.id(), grounds, null, auditLog.annulled(pledge));
         edits.keepingFirm(pledge);
         former.remove(pledge.initiative(), pledge.organisation(), grounds);
         director.changed(pledge.initiative(), false, title(pledge), pledge.page());
@@ -151,9 +151,9 @@ class PledgeCorrections implements Correctable<Contribution> {
         LocalDate pledgedOn = typed.pledgedOn() == null && before.pledgedOn() != null
                 ? calendar.dayOf(before.promisedAt())
                 : typed.pledgedOn();
-        Promise terms =
+        PledgeTerms terms =
                 typed.by(organisation).usable(before.from(), before.until()).on(pledgedOn);
-        if (terms.equals(Promise.of(before))) {
+        if (terms.equals(PledgeTerms.of(before))) {
             throw StateMoved.slip("problem.record-unchanged");
         }
         check(before, terms);
@@ -178,7 +178,7 @@ class PledgeCorrections implements Correctable<Contribution> {
         return before.id();
     }
 
-    private void check(Contribution before, Promise terms) {
+    private void check(Contribution before, PledgeTerms terms) {
         if (!terms.currency().equals(before.currency())) {
             refuse("problem.contribution-currency", before, it -> true);
         }

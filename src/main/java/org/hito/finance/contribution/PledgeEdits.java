@@ -13,28 +13,28 @@ class PledgeEdits {
     private final Contributions contributions;
     private final PledgeChanges changes;
     private final MovementTable movements;
-    private final ProjectsFunded projects;
-    private final ContributionTrail trail;
+    private final FundedProjectLookup projects;
+    private final ContributionAuditWriter auditLog;
 
     PledgeEdits(
             Contributions contributions,
             PledgeChanges changes,
             MovementTable movements,
-            ProjectsFunded projects,
-            ContributionTrail trail) {
+            FundedProjectLookup projects,
+            ContributionAuditWriter auditLog) {
         this.contributions = contributions;
         this.changes = changes;
         this.movements = movements;
         this.projects = projects;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     /** Call it after the contribution's own row has been changed. Returns the contribution as it is now. */
     Contribution record(Contribution before, PledgeChange.Kind kind, BigDecimal writtenOff, String grounds) {
-        List<String> fields = Promise.of(before).differences(Promise.of(contributions.get(before.id())));
+        List<String> fields = PledgeTerms.of(before).differences(PledgeTerms.of(contributions.get(before.id())));
         PledgeChange change = changes.add(before, kind, writtenOff, fields, grounds);
         Contribution after = keepingFirm(before);
-        trail.edited(after, change, movements.byForm(before.id()));
+        auditLog.edited(after, change, movements.byForm(before.id()));
         return after;
     }
 
@@ -42,7 +42,7 @@ class PledgeEdits {
     Contribution keepingFirm(Contribution before) {
         Contribution after = contributions.get(before.id());
         if (before.ofFirm() && !after.ofFirm()) {
-            projects.spares(before).require();
+            projects.mayWithdraw(before).require();
         }
         return after;
     }

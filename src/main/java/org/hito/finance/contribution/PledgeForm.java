@@ -21,7 +21,7 @@ class PledgeForm {
 
     private final ObjectProvider<TaskForms> forms;
     private final Initiatives initiatives;
-    private final ProjectsFunded projects;
+    private final FundedProjectLookup projects;
     private final Amounts amounts;
     private final MessageSource messages;
     private final JsonMapper json;
@@ -29,7 +29,7 @@ class PledgeForm {
     PledgeForm(
             ObjectProvider<TaskForms> forms,
             Initiatives initiatives,
-            ProjectsFunded projects,
+            FundedProjectLookup projects,
             Amounts amounts,
             MessageSource messages,
             JsonMapper json) {
@@ -52,7 +52,7 @@ class PledgeForm {
                 ? new FormOption(RecordContributionForm.NO_PROJECT, text("funding.for-initiative"))
                 : new FormOption(
                         it.project().toString(), projects.of(it.initiative()).getOrDefault(it.project(), ""));
-        Measure measure = it.measure();
+        InKindMeasure inKindMeasure = it.measure();
         ObjectNode data = json.valueToTree(new RecordContributionForm(
                 initiative.value(),
                 project.value(),
@@ -60,9 +60,9 @@ class PledgeForm {
                 it.source(),
                 it.cash() ? "CASH" : "IN_KIND",
                 it.inKind(),
-                measure == null ? null : measure.quantity(),
-                measure == null ? null : measure.unit(),
-                measure == null ? null : measure.valuation(),
+                inKindMeasure == null ? null : inKindMeasure.quantity(),
+                inKindMeasure == null ? null : inKindMeasure.unit(),
+                inKindMeasure == null ? null : inKindMeasure.valuation(),
                 it.amount(),
                 it.currency(),
                 it.signed(),

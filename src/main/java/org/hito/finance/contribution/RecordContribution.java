@@ -43,7 +43,7 @@ public class RecordContribution implements FormCommand<OwnInitiatives, Contribut
     private final Contributions contributions;
     private final Contributors contributors;
     private final AmountDoubts doubts;
-    private final ProjectsFunded projects;
+    private final FundedProjectLookup projects;
     private final CommunityCalendar calendar;
     private final MessageSource texts;
     private final JsonMapper json;
@@ -54,7 +54,7 @@ public class RecordContribution implements FormCommand<OwnInitiatives, Contribut
             Contributions contributions,
             Contributors contributors,
             AmountDoubts doubts,
-            ProjectsFunded projects,
+            FundedProjectLookup projects,
             CommunityCalendar calendar,
             MessageSource texts,
             JsonMapper json,
@@ -95,12 +95,12 @@ public class RecordContribution implements FormCommand<OwnInitiatives, Contribut
         RecordContributionForm form = input.validate(RecordContributionForm.class, contributors::check);
         UUID initiative = UUID.fromString(form.initiative());
         projects.lock(form.projectId());
-        projects.takes(form.projectId()).require();
+        projects.mayPledge(form.projectId()).require();
         doubts.checkPledge(initiative, null, form.amount(), form.currency());
         doubts.checkDates(form.pledgedOn(), form.due());
-        Promise promise = form.by(contributors.resolve(initiative, form.contributor()))
+        PledgeTerms pledgeTerms = form.by(contributors.resolve(initiative, form.contributor()))
                 .on(Objects.requireNonNullElseGet(form.pledgedOn(), calendar::today));
-        return contributions.promise(initiative, form.projectId(), FORM, promise, form.grounds());
+        return contributions.pledge(initiative, form.projectId(), FORM, pledgeTerms, form.grounds());
     }
 
     @Override

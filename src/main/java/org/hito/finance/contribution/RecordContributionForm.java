@@ -36,12 +36,12 @@ public record RecordContributionForm(
         return Ids.find(project).orElse(null);
     }
 
-    Promise by(UUID organisation) {
-        return new Promise(
+    PledgeTerms by(UUID organisation) {
+        return new PledgeTerms(
                 organisation,
                 source,
                 inKind,
-                inKind == null ? null : new Measure(quantity, unit, Objects.requireNonNull(valuation)),
+                inKind == null ? null : new InKindMeasure(quantity, unit, Objects.requireNonNull(valuation)),
                 amount,
                 currency,
                 Boolean.TRUE.equals(signed) ? ContributionStatus.SIGNED : ContributionStatus.PROMISED,

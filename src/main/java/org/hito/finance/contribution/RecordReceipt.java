@@ -24,10 +24,10 @@ import org.springframework.core.annotation.Order;
 public class RecordReceipt implements FormCommand<Contribution, Contribution> {
 
     private final MoveContribution movements;
-    private final ProjectsFunded projects;
+    private final FundedProjectLookup projects;
     private final TeamAccess team;
 
-    RecordReceipt(MoveContribution movements, ProjectsFunded projects, TeamAccess team) {
+    RecordReceipt(MoveContribution movements, FundedProjectLookup projects, TeamAccess team) {
         this.movements = movements;
         this.projects = projects;
         this.team = team;
@@ -40,10 +40,10 @@ public class RecordReceipt implements FormCommand<Contribution, Contribution> {
 
     @Override
     public Permission precondition(Contribution contribution) {
-        return projects.moves(contribution.project())
+        return projects.mayMoveMoney(contribution.project())
                 .unless(
                         !contribution.cash() && contribution.outstanding().signum() == 0,
-                        () -> BeyondContribution.promised(contribution));
+                        () -> ContributionExceeded.promised(contribution));
     }
 
     @Override
@@ -60,7 +60,7 @@ public class RecordReceipt implements FormCommand<Contribution, Contribution> {
     public Contribution execute(Contribution contribution, FormInput input) {
         return movements.record(Movement.Kind.RECEIVED, contribution, input, receipt -> {
             if (!contribution.cash() && receipt.amount().compareTo(contribution.outstanding()) > 0) {
-                throw BeyondContribution.promised(contribution);
+                throw ContributionExceeded.promised(contribution);
             }
         });
     }

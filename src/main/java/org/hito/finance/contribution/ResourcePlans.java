@@ -50,7 +50,7 @@ public class ResourcePlans {
     }
 
     /** Saving the same plan again changes nothing. */
-    void tell(UUID initiative, ResourcePlan plan) {
+    void save(UUID initiative, ResourcePlan plan) {
         Instant now = clock.instant();
         int told = jdbc.sql(
                         """

@@ -26,11 +26,11 @@ import org.springframework.core.annotation.Order;
 public class SpendContribution implements FormCommand<Contribution, Contribution> {
 
     private final MoveContribution movements;
-    private final ProjectsFunded projects;
+    private final FundedProjectLookup projects;
     private final TeamAccess team;
     private final Balances balances;
 
-    SpendContribution(MoveContribution movements, ProjectsFunded projects, TeamAccess team, Balances balances) {
+    SpendContribution(MoveContribution movements, FundedProjectLookup projects, TeamAccess team, Balances balances) {
         this.movements = movements;
         this.projects = projects;
         this.team = team;
@@ -44,9 +44,9 @@ public class SpendContribution implements FormCommand<Contribution, Contribution
 
     @Override
     public Permission precondition(Contribution contribution) {
-        Permission funded = projects.moves(contribution.project())
-                .unless(contribution.unspent().signum() == 0, () -> BeyondContribution.received(contribution));
-        return funded.isGranted() ? projects.spends(contribution) : funded;
+        Permission funded = projects.mayMoveMoney(contribution.project())
+                .unless(contribution.unspent().signum() == 0, () -> ContributionExceeded.received(contribution));
+        return funded.isGranted() ? projects.maySpend(contribution) : funded;
     }
 
     @Override
@@ -65,7 +65,7 @@ public class SpendContribution implements FormCommand<Contribution, Contribution
     public Contribution execute(Contribution contribution, FormInput input) {
         return movements.record(Movement.Kind.SPENT, contribution, input, expense -> {
             if (expense.amount().compareTo(contribution.unspent()) > 0) {
-                throw BeyondContribution.received(contribution);
+                throw ContributionExceeded.received(contribution);
             }
             if (contribution.inProjectBudget()) {
                 projects.owner().requireReleased(Objects.requireNonNull(contribution.project()), expense.amount());

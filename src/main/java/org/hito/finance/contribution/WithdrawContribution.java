@@ -28,23 +28,23 @@ import org.springframework.core.annotation.Order;
 public class WithdrawContribution implements InputCommand<Contribution, ReasonRequest, None> {
 
     private final ContributionTable table;
-    private final ProjectsFunded projects;
+    private final FundedProjectLookup projects;
     private final TeamAccess access;
-    private final ContributionTrail trail;
+    private final ContributionAuditWriter auditLog;
     private final Clock clock;
     private final MoneyChanges changes;
 
     WithdrawContribution(
             ContributionTable table,
-            ProjectsFunded projects,
+            FundedProjectLookup projects,
             TeamAccess access,
-            ContributionTrail trail,
+            ContributionAuditWriter auditLog,
             Clock clock,
             MoneyChanges changes) {
         this.table = table;
         this.projects = projects;
         this.access = access;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.clock = clock;
         this.changes = changes;
     }
@@ -59,7 +59,7 @@ public class WithdrawContribution implements InputCommand<Contribution, ReasonRe
         Permission open = contribution
                 .standing(Permission.granted())
                 .unless(contribution.received().signum() > 0, () -> new StateMoved("problem.contribution-received"));
-        return open.isGranted() ? projects.spares(contribution) : open;
+        return open.isGranted() ? projects.mayWithdraw(contribution) : open;
     }
 
     @Override
@@ -69,7 +69,7 @@ public class WithdrawContribution implements InputCommand<Contribution, ReasonRe
         changes.announce(contribution.initiative(), grounds, contribution.day(), contribution.expectedOn());
         Instant now = clock.instant();
         table.withdraw(contribution.id(), now);
-        trail.withdrawn(contribution, grounds, now);
+        auditLog.withdrawn(contribution, grounds, now);
         return None.NONE;
     }
 

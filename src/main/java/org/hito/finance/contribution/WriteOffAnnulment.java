@@ -4,7 +4,7 @@ import java.util.UUID;
 import org.hito.annulment.Annullable;
 import org.hito.annulment.Annulments;
 import org.hito.command.Target;
-import org.hito.finance.period.DirectorNotices;
+import org.hito.finance.period.DirectorMoneyNotifier;
 import org.hito.finance.period.MoneyChanges;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.NotFound;
@@ -24,27 +24,27 @@ class WriteOffAnnulment implements Annullable<WriteOffAnnulment.WriteOff> {
     private final ContributionList contributions;
     private final Annulments annulments;
     private final MoneyChanges changes;
-    private final ContributionTrail trail;
+    private final ContributionAuditWriter auditLog;
     private final TeamAccess team;
     private final Amounts amounts;
     private final MessageSource messages;
-    private final DirectorNotices director;
+    private final DirectorMoneyNotifier director;
 
     WriteOffAnnulment(
             PledgeChanges pledgeChanges,
             ContributionList contributions,
             Annulments annulments,
             MoneyChanges changes,
-            ContributionTrail trail,
+            ContributionAuditWriter auditLog,
             TeamAccess team,
             Amounts amounts,
             MessageSource messages,
-            DirectorNotices director) {
+            DirectorMoneyNotifier director) {
         this.pledgeChanges = pledgeChanges;
         this.contributions = contributions;
         this.annulments = annulments;
         this.changes = changes;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.team = team;
         this.amounts = amounts;
         this.messages = messages;
@@ -59,7 +59,7 @@ class WriteOffAnnulment implements Annullable<WriteOffAnnulment.WriteOff> {
     @Override
     public WriteOff find(UUID id) {
         PledgeChange change = change(id);
-        return new WriteOff(change, contributions.seen(change.contribution()));
+        return new WriteOff(change, contributions.readable(change.contribution()));
     }
 
     @Override
@@ -99,7 +99,7 @@ class WriteOffAnnulment implements Annullable<WriteOffAnnulment.WriteOff> {
         Contribution pledge = it.contribution();
         changes.announce(
                 pledge.initiative(), grounds, pledge.expectedOn(), it.change().day());
-        annulments.add(type(), it.change().id(), grounds, null, trail.annulled(pledge, it.change()));
+        annulments.add(type(), it.change().id(), grounds, null, auditLog.annulled(pledge, it.change()));
         director.changed(pledge.initiative(), false, title(it), page(it));
     }
 }

@@ -70,7 +70,7 @@ public class ChargeList implements SubjectLoader<Charge> {
     }
 
     /** Loads a charge without an access check, for the firm that was reminded of it and has no account. */
-    public Charge asked(UUID id) {
+    public Charge findUnchecked(UUID id) {
         return table.find(id).orElseThrow(() -> new NotFound(NOT_FOUND));
     }
 
@@ -101,7 +101,7 @@ public class ChargeList implements SubjectLoader<Charge> {
 
     /** The same charges for the list page. */
     public SqlSource<Charge> source(Filter filter) {
-        return table.source(seen(filter));
+        return table.source(readableFilter(filter));
     }
 
     /** Returns all open charges of an initiative, without an access check. */
@@ -113,7 +113,7 @@ public class ChargeList implements SubjectLoader<Charge> {
 
     /** Returns the totals by currency. */
     public List<Earned> sums(Filter filter) {
-        return table.sums(seen(filter));
+        return table.sums(readableFilter(filter));
     }
 
     /** The totals of an initiative that the caller has already checked access to. */
@@ -158,7 +158,7 @@ public class ChargeList implements SubjectLoader<Charge> {
                 .unless(charge.writtenOff(), () -> StateMoved.slip("problem.charge-written-off", charge.firm()));
     }
 
-    private static ChargeTable.Filter seen(Filter filter) {
+    private static ChargeTable.Filter readableFilter(Filter filter) {
         return new ChargeTable.Filter(filter.initiative(), true, filter.firm(), filter.statuses());
     }
 }

@@ -76,7 +76,7 @@ class ChargeTable {
     }
 
     Optional<Charge> find(UUID delivery) {
-        return ReadOnce.read(new One(delivery), () -> asked("SELECT * FROM " + CHARGES + " WHERE id = :id")
+        return ReadOnce.read(new One(delivery), () -> statement("SELECT * FROM " + CHARGES + " WHERE id = :id")
                 .param("id", delivery)
                 .query(ROW)
                 .optional());
@@ -96,7 +96,7 @@ class ChargeTable {
 
     /** Returns all charges of a firm by due date, the paid ones last. */
     List<Charge> ofFirm(UUID organisation) {
-        return asked("SELECT * FROM " + CHARGES + " WHERE organisation = :firm ORDER BY status = 'PAID', pay_by, id")
+        return statement("SELECT * FROM " + CHARGES + " WHERE organisation = :firm ORDER BY status = 'PAID', pay_by, id")
                 .param("firm", organisation)
                 .query(ROW)
                 .list();
@@ -148,7 +148,7 @@ class ChargeTable {
     }
 
     private JdbcClient.StatementSpec filtered(String sql, Filter filter) {
-        return bind(asked(sql), filter);
+        return bind(statement(sql), filter);
     }
 
     private JdbcClient.StatementSpec bind(JdbcClient.StatementSpec statement, Filter filter) {
@@ -162,7 +162,7 @@ class ChargeTable {
         return constants.map(Enum::name).toArray(String[]::new);
     }
 
-    private JdbcClient.StatementSpec asked(String sql) {
+    private JdbcClient.StatementSpec statement(String sql) {
         return jdbc.sql(sql).param("today", calendar.today());
     }
 }

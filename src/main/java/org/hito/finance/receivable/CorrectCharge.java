@@ -39,7 +39,7 @@ public class CorrectCharge implements FormCommand<Charge, Charge>, Edit<Charge> 
 
     private final ChargeList charges;
     private final ChargeChangeTable changes;
-    private final ChargeTrail trail;
+    private final ChargeAuditWriter auditLog;
     private final CurrentActor currentActor;
     private final Clock clock;
     private final JsonMapper json;
@@ -49,7 +49,7 @@ public class CorrectCharge implements FormCommand<Charge, Charge>, Edit<Charge> 
     CorrectCharge(
             ChargeList charges,
             ChargeChangeTable changes,
-            ChargeTrail trail,
+            ChargeAuditWriter auditLog,
             CurrentActor currentActor,
             Clock clock,
             JsonMapper json,
@@ -57,7 +57,7 @@ public class CorrectCharge implements FormCommand<Charge, Charge>, Edit<Charge> 
             ChargedServices services) {
         this.charges = charges;
         this.changes = changes;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.currentActor = currentActor;
         this.clock = clock;
         this.json = json;
@@ -105,7 +105,7 @@ public class CorrectCharge implements FormCommand<Charge, Charge>, Edit<Charge> 
                 clock.instant()));
         services.correct(id, form.amount(), form.payBy());
         Charge now = charges.get(id);
-        trail.corrected(charge, now, form.grounds().strip());
+        auditLog.corrected(charge, now, form.grounds().strip());
         return now;
     }
 

@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.annulment.Annulments;
 import org.hito.command.Target;
-import org.hito.finance.period.DirectorNotices;
+import org.hito.finance.period.DirectorMoneyNotifier;
 import org.hito.finance.period.MoneyChanges;
 import org.hito.initiative.TeamAccess;
 import org.hito.organisation.register.Plain;
@@ -36,13 +36,13 @@ class PaymentCorrections implements Correctable<PaymentCorrections.ChargePayment
     private final RecordPayment recording;
     private final Annulments annulments;
     private final MoneyChanges changes;
-    private final ChargeTrail trail;
+    private final ChargeAuditWriter auditLog;
     private final TeamAccess team;
     private final ObjectProvider<TaskForms> forms;
     private final Amounts amounts;
     private final Moments moments;
     private final MessageSource messages;
-    private final DirectorNotices director;
+    private final DirectorMoneyNotifier director;
 
     PaymentCorrections(
             PaymentTable payments,
@@ -50,19 +50,19 @@ class PaymentCorrections implements Correctable<PaymentCorrections.ChargePayment
             RecordPayment recording,
             Annulments annulments,
             MoneyChanges changes,
-            ChargeTrail trail,
+            ChargeAuditWriter auditLog,
             TeamAccess team,
             ObjectProvider<TaskForms> forms,
             Amounts amounts,
             Moments moments,
             MessageSource messages,
-            DirectorNotices director) {
+            DirectorMoneyNotifier director) {
         this.payments = payments;
         this.charges = charges;
         this.recording = recording;
         this.annulments = annulments;
         this.changes = changes;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.team = team;
         this.forms = forms;
         this.amounts = amounts;
@@ -151,14 +151,14 @@ class PaymentCorrections implements Correctable<PaymentCorrections.ChargePayment
         annul(it, grounds, id);
         Charge without = charges.get(it.charge().id());
         if (form.amount().compareTo(without.left()) > 0) {
-            throw new BeyondDue(without);
+            throw new PaymentExceedsAmountDue(without);
         }
         recording.add(without, id, form, input.evidence());
         return id;
     }
 
     private void annul(ChargePayment it, String grounds, @Nullable UUID replacedBy) {
-        annulments.add(type(), it.payment().id(), grounds, replacedBy, trail.annulled(it.charge(), it.payment()));
+        annulments.add(type(), it.payment().id(), grounds, replacedBy, auditLog.annulled(it.charge(), it.payment()));
         director.changed(initiative(it), replacedBy != null, title(it), page(it));
     }
 }

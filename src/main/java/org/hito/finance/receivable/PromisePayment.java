@@ -15,19 +15,19 @@ import org.springframework.transaction.annotation.Transactional;
 public class PromisePayment {
 
     private final ChargeChangeTable changes;
-    private final ChargeTrail trail;
+    private final ChargeAuditWriter auditLog;
     private final CurrentActor currentActor;
     private final Clock clock;
 
-    PromisePayment(ChargeChangeTable changes, ChargeTrail trail, CurrentActor currentActor, Clock clock) {
+    PromisePayment(ChargeChangeTable changes, ChargeAuditWriter auditLog, CurrentActor currentActor, Clock clock) {
         this.changes = changes;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.currentActor = currentActor;
         this.clock = clock;
     }
 
     @Transactional(propagation = Propagation.MANDATORY)
-    public void keep(Charge charge, LocalDate day, @Nullable String words) {
+    public void save(Charge charge, LocalDate day, @Nullable String words) {
         String said = Objects.requireNonNullElse(words, "");
         changes.add(new ChargeChange(
                 UUID.randomUUID(),
@@ -39,6 +39,6 @@ public class PromisePayment {
                 said,
                 currentActor.get().person(),
                 clock.instant()));
-        trail.promised(charge, day, said);
+        auditLog.promised(charge, day, said);
     }
 }

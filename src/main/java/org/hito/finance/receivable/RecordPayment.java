@@ -38,7 +38,7 @@ public class RecordPayment implements FormCommand<Charge, Charge> {
     private final TeamAccess access;
     private final ChargeList charges;
     private final PaymentTable payments;
-    private final ChargeTrail trail;
+    private final ChargeAuditWriter auditLog;
     private final ApplicationEventPublisher events;
     private final CurrentActor currentActor;
     private final CommunityCalendar calendar;
@@ -50,7 +50,7 @@ public class RecordPayment implements FormCommand<Charge, Charge> {
             TeamAccess access,
             ChargeList charges,
             PaymentTable payments,
-            ChargeTrail trail,
+            ChargeAuditWriter auditLog,
             ApplicationEventPublisher events,
             CurrentActor currentActor,
             CommunityCalendar calendar,
@@ -60,7 +60,7 @@ public class RecordPayment implements FormCommand<Charge, Charge> {
         this.access = access;
         this.charges = charges;
         this.payments = payments;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.events = events;
         this.currentActor = currentActor;
         this.calendar = calendar;
@@ -97,7 +97,7 @@ public class RecordPayment implements FormCommand<Charge, Charge> {
     public Charge execute(Charge charge, FormInput input) {
         RecordPaymentForm form = input.validate(RecordPaymentForm.class, answers -> wrong(charge, answers));
         if (form.amount().compareTo(charge.left()) > 0) {
-            throw new BeyondDue(charge);
+            throw new PaymentExceedsAmountDue(charge);
         }
         changes.announce(charge.initiative(), form.grounds(), form.day());
         return add(charge, UUID.randomUUID(), form, input.evidence());
@@ -109,7 +109,7 @@ public class RecordPayment implements FormCommand<Charge, Charge> {
         Payment payment = new Payment(
                 paymentId, id, form.day(), form.amount(), form.evidence(), currentActor.person(), clock.instant());
         payments.add(payment);
-        trail.paid(charge, payment, evidence);
+        auditLog.paid(charge, payment, evidence);
         Charge now = charges.get(id);
         if (now.settled()) {
             events.publishEvent(new ChargeSettled(id));

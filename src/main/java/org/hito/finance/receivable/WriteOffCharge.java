@@ -30,7 +30,7 @@ import org.springframework.transaction.annotation.Transactional;
 public class WriteOffCharge implements FormCommand<Charge, None> {
 
     private final ChargeChangeTable changes;
-    private final ChargeTrail trail;
+    private final ChargeAuditWriter auditLog;
     private final ApplicationEventPublisher events;
     private final CurrentActor currentActor;
     private final Clock clock;
@@ -39,14 +39,14 @@ public class WriteOffCharge implements FormCommand<Charge, None> {
 
     WriteOffCharge(
             ChargeChangeTable changes,
-            ChargeTrail trail,
+            ChargeAuditWriter auditLog,
             ApplicationEventPublisher events,
             CurrentActor currentActor,
             Clock clock,
             TeamAccess team,
             ChargedServices services) {
         this.changes = changes;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.events = events;
         this.currentActor = currentActor;
         this.clock = clock;
@@ -84,7 +84,7 @@ public class WriteOffCharge implements FormCommand<Charge, None> {
                 currentActor.person(),
                 clock.instant()));
         services.writeOff(charge.id());
-        trail.writtenOff(charge, grounds);
+        auditLog.writtenOff(charge, grounds);
         events.publishEvent(new ChargeSettled(charge.id()));
     }
 }

@@ -16,19 +16,19 @@ class StatementAnnulment implements Annullable<IssuedStatement> {
 
     private final IssuedStatements statements;
     private final StatementIssuers issuers;
-    private final StatementNotices notices;
+    private final StatementNotifications notifications;
     private final Annulments annulments;
     private final MessageSource messages;
 
     StatementAnnulment(
             IssuedStatements statements,
             StatementIssuers issuers,
-            StatementNotices notices,
+            StatementNotifications notifications,
             Annulments annulments,
             MessageSource messages) {
         this.statements = statements;
         this.issuers = issuers;
-        this.notices = notices;
+        this.notifications = notifications;
         this.annulments = annulments;
         this.messages = messages;
     }
@@ -70,6 +70,6 @@ class StatementAnnulment implements Annullable<IssuedStatement> {
         AuditEntry entry = AuditEntry.of(AuditStream.SYSTEM, StatementRecords.ANNULLED)
                 .with(StatementRecords.NUMBER, statement.number());
         annulments.add(type(), statement.id(), grounds, null, entry);
-        statement.initiatives().forEach(notices::refresh);
+        statement.initiatives().forEach(notifications::refresh);
     }
 }

@@ -116,7 +116,7 @@ public class RemindPayment implements ButtonCommand<Charge, FirmQuestion>, Subje
     @Transactional(propagation = Propagation.MANDATORY)
     void again(UUID id) {
         questions.droppedOn(id);
-        ask(charges.asked(id));
+        ask(charges.findUnchecked(id));
     }
 
     private FirmQuestion ask(Charge charge) {
@@ -203,11 +203,11 @@ public class RemindPayment implements ButtonCommand<Charge, FirmQuestion>, Subje
     /** Records the payment date that the firm promised, by link or by phone. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void told(FirmQuestion question, TellPaymentForm form) {
-        promise.keep(charge(question), Objects.requireNonNull(form.payOn()), form.words());
+        promise.save(charge(question), Objects.requireNonNull(form.payOn()), form.words());
     }
 
     private Charge charge(FirmQuestion question) {
-        return charges.asked(Objects.requireNonNull(question.subject()));
+        return charges.findUnchecked(Objects.requireNonNull(question.subject()));
     }
 
     private String text(String key, Object... args) {

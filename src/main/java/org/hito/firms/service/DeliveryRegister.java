@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.UUID;
 import org.hito.annulment.AnyRecords;
 import org.hito.annulment.DependentRecords;
-import org.hito.finance.period.DirectorNotices;
+import org.hito.finance.period.DirectorMoneyNotifier;
 import org.hito.finance.period.MoneyChanges;
 import org.hito.finance.receivable.Payment;
 import org.hito.form.FieldError;
@@ -40,7 +40,7 @@ class DeliveryRegister {
     private final FirmChoice choice;
     private final Participation participation;
     private final MoneyChanges money;
-    private final DirectorNotices director;
+    private final DirectorMoneyNotifier director;
     private final AnyRecords records;
     private final TeamAccess team;
     private final CommunityCalendar calendar;
@@ -52,7 +52,7 @@ class DeliveryRegister {
             FirmChoice choice,
             Participation participation,
             MoneyChanges money,
-            DirectorNotices director,
+            DirectorMoneyNotifier director,
             AnyRecords records,
             TeamAccess team,
             CommunityCalendar calendar) {

@@ -9,7 +9,7 @@ import org.hito.council.condition.ConditionList;
 import org.hito.finance.contribution.Balances;
 import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.Contributions;
-import org.hito.finance.contribution.ProjectsFunded;
+import org.hito.finance.contribution.FundedProjectLookup;
 import org.hito.initiative.OpenAtEnd;
 import org.hito.initiative.OpenAtEnd.Open;
 import org.hito.platform.PageLimit;
@@ -27,7 +27,7 @@ public class OpenMatters {
 
     private final Projects projects;
     private final Contributions contributions;
-    private final ProjectsFunded funded;
+    private final FundedProjectLookup funded;
     private final ConditionList conditions;
     private final ObjectProvider<OpenAtEnd> others;
     private final Amounts amounts;
@@ -37,7 +37,7 @@ public class OpenMatters {
     OpenMatters(
             Projects projects,
             Contributions contributions,
-            ProjectsFunded funded,
+            FundedProjectLookup funded,
             ConditionList conditions,
             ObjectProvider<OpenAtEnd> others,
             Amounts amounts,

@@ -7,8 +7,8 @@ import java.util.stream.Collectors;
 import org.hito.finance.contribution.ContributionSource;
 import org.hito.finance.contribution.Contributions;
 import org.hito.finance.contribution.InKind;
-import org.hito.finance.contribution.Measure;
-import org.hito.finance.contribution.Promise;
+import org.hito.finance.contribution.InKindMeasure;
+import org.hito.finance.contribution.PledgeTerms;
 import org.hito.finance.contribution.Valuation;
 import org.hito.finance.ledger.Spendings;
 import org.hito.organisation.register.ActorFacts;
@@ -57,7 +57,7 @@ public class ProjectFunding {
                         it -> ClusterActor.normalised(it.actor().name()),
                         RegisteredActor::organisation,
                         (one, same) -> one));
-        contributions.stand(
+        contributions.syncWithForm(
                 initiative,
                 project.id(),
                 FORM,
@@ -68,15 +68,15 @@ public class ProjectFunding {
                         .toList());
     }
 
-    private static Promise promise(PromisedContribution it, UUID organisation) {
+    private static PledgeTerms promise(PromisedContribution it, UUID organisation) {
         ContributionSource source = ContributionSource.of(it.kind());
         return it.form() == PromisedContribution.Form.CASH
-                ? Promise.cash(organisation, source, it.amount(), CURRENCY, null, it.description())
-                : Promise.inKind(
+                ? PledgeTerms.cash(organisation, source, it.amount(), CURRENCY, null, it.description())
+                : PledgeTerms.inKind(
                         organisation,
                         source,
                         InKind.SERVICES,
-                        new Measure(null, null, Valuation.AGREED),
+                        new InKindMeasure(null, null, Valuation.AGREED),
                         it.amount(),
                         CURRENCY,
                         null,

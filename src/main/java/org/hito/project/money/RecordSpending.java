@@ -7,7 +7,7 @@ import java.util.UUID;
 import org.hito.command.CommandRoute;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
-import org.hito.finance.contribution.MoneyRefusals;
+import org.hito.finance.contribution.RejectedMovementLogger;
 import org.hito.finance.ledger.ProjectExpenses;
 import org.hito.finance.ledger.Spending;
 import org.hito.finance.period.MoneyChanges;
@@ -43,7 +43,7 @@ public class RecordSpending implements FormCommand<Project, Spending>, SubjectLo
     private final ReleasedMoney money;
     private final ExpenseRules rules;
     private final MoneyChanges changes;
-    private final MoneyRefusals refusals;
+    private final RejectedMovementLogger refusals;
     private final ProjectExpenses expenses;
     private final CurrentActor currentActor;
     private final Clock clock;
@@ -55,7 +55,7 @@ public class RecordSpending implements FormCommand<Project, Spending>, SubjectLo
             ReleasedMoney money,
             ExpenseRules rules,
             MoneyChanges changes,
-            MoneyRefusals refusals,
+            RejectedMovementLogger refusals,
             ProjectExpenses expenses,
             CurrentActor currentActor,
             Clock clock) {
@@ -111,7 +111,7 @@ public class RecordSpending implements FormCommand<Project, Spending>, SubjectLo
 
     @Override
     public Spending execute(Project project, FormInput input) {
-        return refusals.telling(
+        return refusals.runAndLogRejection(
                 () -> spend(project.id(), input),
                 input.raw(),
                 () -> ProjectTrail.of(project, "project.spending-refused"));

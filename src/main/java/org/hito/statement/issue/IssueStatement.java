@@ -11,7 +11,7 @@ import org.hito.finance.statement.IssuedStatement;
 import org.hito.finance.statement.IssuedStatements;
 import org.hito.finance.statement.IssuedStatements.Draft;
 import org.hito.finance.statement.StatementIssuers;
-import org.hito.finance.statement.StatementNotices;
+import org.hito.finance.statement.StatementNotifications;
 import org.hito.finance.statement.StatementScope;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
@@ -36,7 +36,7 @@ public class IssueStatement implements InputCommand<Funder, StatementScope, Issu
     private final StatementFiles files;
     private final IssuedStatements issued;
     private final StatementIssuers issuers;
-    private final StatementNotices notices;
+    private final StatementNotifications notifications;
     private final CommunityCalendar calendar;
 
     IssueStatement(
@@ -44,13 +44,13 @@ public class IssueStatement implements InputCommand<Funder, StatementScope, Issu
             StatementFiles files,
             IssuedStatements issued,
             StatementIssuers issuers,
-            StatementNotices notices,
+            StatementNotifications notifications,
             CommunityCalendar calendar) {
         this.statements = statements;
         this.files = files;
         this.issued = issued;
         this.issuers = issuers;
-        this.notices = notices;
+        this.notifications = notifications;
         this.calendar = calendar;
     }
 
@@ -85,7 +85,7 @@ public class IssueStatement implements InputCommand<Funder, StatementScope, Issu
         IssuedStatement stored = issued.add(
                 new Draft(number, funder.id(), scope, initiatives, statement.contributions(), statement.differences()),
                 files.all(statement, scope));
-        initiatives.forEach(notices::refresh);
+        initiatives.forEach(notifications::refresh);
         return stored;
     }
 

@@ -33,7 +33,7 @@ import org.hito.dashboard.departure.DepartureImpact.VoteAtRisk;
 import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.ContributionSource;
 import org.hito.finance.contribution.Contributions;
-import org.hito.finance.contribution.Promise;
+import org.hito.finance.contribution.PledgeTerms;
 import org.hito.finance.contribution.WithdrawContribution;
 import org.hito.initiative.Phase;
 import org.hito.organisation.register.ActorKind;
@@ -253,11 +253,11 @@ class SimulateDepartureTest {
                                     register.parts(council.initiative(), List.of(institution))
                                             .get(institution))
                             .organisation();
-                    return contributions.promise(
+                    return contributions.pledge(
                             council.initiative(),
                             null,
                             "record-contribution",
-                            Promise.cash(
+                            PledgeTerms.cash(
                                     organisation,
                                     ContributionSource.LOCAL,
                                     BigDecimal.valueOf(amount),

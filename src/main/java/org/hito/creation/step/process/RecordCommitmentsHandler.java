@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.hito.creation.step.ReceivedMoneyRule;
-import org.hito.finance.contribution.PhaseResources;
+import org.hito.finance.contribution.PhaseContributions;
 import org.hito.organisation.register.Commitment;
 import org.hito.organisation.register.CommitmentKind;
 import org.hito.platform.Permission;
@@ -19,11 +19,11 @@ import org.springframework.stereotype.Component;
 @Component
 class RecordCommitmentsHandler implements FormHandler<RecordCommitmentsForm> {
 
-    private final PhaseResources resources;
+    private final PhaseContributions resources;
     private final ReceivedMoneyRule money;
     private final NeedsOfForms needs;
 
-    RecordCommitmentsHandler(PhaseResources resources, ReceivedMoneyRule money, NeedsOfForms needs) {
+    RecordCommitmentsHandler(PhaseContributions resources, ReceivedMoneyRule money, NeedsOfForms needs) {
         this.resources = resources;
         this.money = money;
         this.needs = needs;
@@ -52,7 +52,7 @@ class RecordCommitmentsHandler implements FormHandler<RecordCommitmentsForm> {
 
     @Override
     public Map<String, Object> submitted(TaskFacts task, RecordCommitmentsForm form) {
-        resources.committed(task.initiativeId(), commitments(form));
+        resources.recordCommitments(task.initiativeId(), commitments(form));
         needs.of(task.initiativeId(), form);
         return Map.of();
     }

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.hito.creation.step.ReceivedMoneyRule;
-import org.hito.finance.contribution.PhaseResources;
+import org.hito.finance.contribution.PhaseContributions;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.TaskFacts;
@@ -15,10 +15,10 @@ import org.springframework.stereotype.Component;
 @Component
 class SecureResourcesHandler implements FormHandler<SecureResourcesForm> {
 
-    private final PhaseResources resources;
+    private final PhaseContributions resources;
     private final ReceivedMoneyRule money;
 
-    SecureResourcesHandler(PhaseResources resources, ReceivedMoneyRule money) {
+    SecureResourcesHandler(PhaseContributions resources, ReceivedMoneyRule money) {
         this.resources = resources;
         this.money = money;
     }
@@ -44,13 +44,13 @@ class SecureResourcesHandler implements FormHandler<SecureResourcesForm> {
 
     @Override
     public Map<String, Object> submitted(TaskFacts task, SecureResourcesForm form) {
-        resources.secured(task.initiativeId(), form.yearlyBudget(), form.yearsCovered(), contributions(form));
+        resources.recordResources(task.initiativeId(), form.yearlyBudget(), form.yearsCovered(), contributions(form));
         return Map.of();
     }
 
-    private static List<PhaseResources.Told> contributions(SecureResourcesForm form) {
-        Stream<PhaseResources.Told> cash = stream(form.cash())
-                .map(row -> new PhaseResources.Told(
+    private static List<PhaseContributions.SecuredResource> contributions(SecureResourcesForm form) {
+        Stream<PhaseContributions.SecuredResource> cash = stream(form.cash())
+                .map(row -> new PhaseContributions.SecuredResource(
                         row.contributor(),
                         row.source(),
                         null,
@@ -60,8 +60,8 @@ class SecureResourcesHandler implements FormHandler<SecureResourcesForm> {
                         row.from(),
                         row.until(),
                         row.purpose()));
-        Stream<PhaseResources.Told> inKind = stream(form.inKind())
-                .map(row -> new PhaseResources.Told(
+        Stream<PhaseContributions.SecuredResource> inKind = stream(form.inKind())
+                .map(row -> new PhaseContributions.SecuredResource(
                         row.contributor(),
                         row.source(),
                         row.kind(),

@@ -78,6 +78,6 @@ class ContributionApi {
     @GetMapping("/contributions/{id}")
     @Operation(summary = "Read a contribution")
     ContributionJson contribution(@PathVariable String id) {
-        return views.view(views.seen(id));
+        return views.view(views.readable(id));
     }
 }

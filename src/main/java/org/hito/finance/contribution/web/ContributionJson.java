@@ -42,7 +42,7 @@ public record ContributionJson(
         String initiativeName,
         @Nullable UUID project,
         @Nullable String projectName,
-        Giver organisation,
+        Contributor organisation,
         ContributionSource source,
         @Nullable InKind inKind,
         @Nullable BigDecimal quantity,
@@ -75,7 +75,7 @@ public record ContributionJson(
         @Nullable List<String> may) {
 
     @Schema(name = "Giver")
-    public record Giver(UUID id, String name) {}
+    public record Contributor(UUID id, String name) {}
 
     /**
      * @param kind RECEIVED or SPENT
@@ -137,7 +137,7 @@ public record ContributionJson(
                 initiativeName,
                 it.project(),
                 projectName,
-                new Giver(it.organisation(), it.contributor()),
+                new Contributor(it.organisation(), it.contributor()),
                 it.source(),
                 it.inKind(),
                 it.measure() == null ? null : it.measure().quantity(),

@@ -9,7 +9,7 @@ import org.hito.annulment.Annulments;
 import org.hito.document.DocumentView;
 import org.hito.document.Documents;
 import org.hito.finance.contribution.Contribution;
-import org.hito.finance.contribution.ProjectsFunded;
+import org.hito.finance.contribution.FundedProjectLookup;
 import org.hito.finance.contribution.web.ContributionJson.MovementJson;
 import org.hito.finance.ledger.Movement;
 import org.hito.initiative.TeamAccess;
@@ -27,7 +27,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 class ContributionPages {
 
     private final ContributionViews views;
-    private final ProjectsFunded projects;
+    private final FundedProjectLookup projects;
     private final Documents documents;
     private final Annulments annulments;
     private final TeamAccess team;
@@ -35,7 +35,7 @@ class ContributionPages {
 
     ContributionPages(
             ContributionViews views,
-            ProjectsFunded projects,
+            FundedProjectLookup projects,
             Documents documents,
             Annulments annulments,
             TeamAccess team,
@@ -50,7 +50,7 @@ class ContributionPages {
 
     @GetMapping
     String contribution(@PathVariable String id, Model model) {
-        Contribution contribution = views.seen(id);
+        Contribution contribution = views.readable(id);
         ContributionJson told = views.view(contribution);
         List<String> files =
                 Stream.concat(told.evidence().stream(), contributionFiles(told)).toList();

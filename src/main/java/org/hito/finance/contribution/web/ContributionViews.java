@@ -14,7 +14,7 @@ import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.ContributionList;
 import org.hito.finance.contribution.Contributions;
 import org.hito.finance.contribution.PledgeChanges;
-import org.hito.finance.contribution.ProjectsFunded;
+import org.hito.finance.contribution.FundedProjectLookup;
 import org.hito.finance.contribution.web.ContributionJson.MovementJson;
 import org.hito.finance.contribution.web.ContributionJson.PledgeChangeJson;
 import org.hito.finance.ledger.Movement;
@@ -37,7 +37,7 @@ public class ContributionViews implements ApiView<Contribution, ContributionJson
     private final ContributionList list;
     private final Contributions contributions;
     private final Initiatives initiatives;
-    private final ProjectsFunded projects;
+    private final FundedProjectLookup projects;
     private final SettledThings settled;
     private final People people;
     private final CommunityCalendar calendar;
@@ -49,7 +49,7 @@ public class ContributionViews implements ApiView<Contribution, ContributionJson
             ContributionList list,
             Contributions contributions,
             Initiatives initiatives,
-            ProjectsFunded projects,
+            FundedProjectLookup projects,
             SettledThings settled,
             People people,
             CommunityCalendar calendar,
@@ -73,8 +73,8 @@ public class ContributionViews implements ApiView<Contribution, ContributionJson
     }
 
     /** Returns the contribution if the current user may read it. */
-    Contribution seen(String id) {
-        return list.seen(id(id));
+    Contribution readable(String id) {
+        return list.readable(id(id));
     }
 
     @Override

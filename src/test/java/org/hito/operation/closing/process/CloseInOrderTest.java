@@ -13,7 +13,7 @@ import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.finance.contribution.ContributionSource;
 import org.hito.finance.contribution.ContributionStatus;
 import org.hito.finance.contribution.Contributions;
-import org.hito.finance.contribution.Promise;
+import org.hito.finance.contribution.PledgeTerms;
 import org.hito.initiative.Settled.Fate;
 import org.hito.operation.closing.process.CloseInOrderForm.Row;
 import org.hito.organisation.register.ActorRegister;
@@ -71,9 +71,9 @@ class CloseInOrderTest {
                     .get(giver)
                     .organisation();
             return List.of(
-                    contributions.promise(
+                    contributions.pledge(
                             stage.initiative(), null, "secure-resources", given(organisation, "Salarios", true)),
-                    contributions.promise(
+                    contributions.pledge(
                             stage.initiative(), null, "secure-resources", given(organisation, "Equipos", false)));
         });
 
@@ -136,8 +136,8 @@ class CloseInOrderTest {
         return new Commitment(actor, CommitmentKind.KNOW_HOW, what, null, null, null, "Gerencia", until);
     }
 
-    private static Promise given(UUID organisation, String purpose, boolean received) {
-        return new Promise(
+    private static PledgeTerms given(UUID organisation, String purpose, boolean received) {
+        return new PledgeTerms(
                 organisation,
                 ContributionSource.PRIVATE,
                 null,

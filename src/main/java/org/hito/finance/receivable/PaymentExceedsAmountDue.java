@@ -6,12 +6,12 @@ import org.hito.platform.ProblemException;
 import org.springframework.http.HttpStatus;
 
 /** Thrown if a payment exceeds what the firm owes. Reports the remaining amount. */
-public class BeyondDue extends ProblemException {
+public class PaymentExceedsAmountDue extends ProblemException {
 
     private final transient BigDecimal left;
     private final String currency;
 
-    BeyondDue(Charge of) {
+    PaymentExceedsAmountDue(Charge of) {
         super("problem.beyond-due", of.left(), of.currency(), of.firm());
         this.left = of.left();
         this.currency = of.currency();
@@ -19,7 +19,7 @@ public class BeyondDue extends ProblemException {
 
     /** Treated as a typing error, not as a denied action. */
     @Override
-    public boolean refuses() {
+    public boolean countsAsRejection() {
         return false;
     }
 

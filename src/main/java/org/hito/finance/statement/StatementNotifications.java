@@ -25,7 +25,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * been sent.
  */
 @Component
-public class StatementNotices {
+public class StatementNotifications {
 
     private static final String EVENT = "finance.statement-changed";
 
@@ -36,7 +36,7 @@ public class StatementNotices {
     private final StatementDifferences differences;
     private final Notices notices;
 
-    StatementNotices(JdbcClient jdbc, IssuedStatements statements, StatementDifferences differences, Notices notices) {
+    StatementNotifications(JdbcClient jdbc, IssuedStatements statements, StatementDifferences differences, Notices notices) {
         this.jdbc = jdbc;
         this.statements = statements;
         this.differences = differences;

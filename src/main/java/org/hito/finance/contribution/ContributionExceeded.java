@@ -9,7 +9,7 @@ import org.springframework.http.HttpStatus;
  * Thrown if an expense exceeds what was received of a contribution, or a receipt in kind exceeds the pledge. Reports the
  * remaining amount.
  */
-public class BeyondContribution extends ProblemException {
+public class ContributionExceeded extends ProblemException {
 
     private static final String PROMISED = "beyond-promised";
 
@@ -17,24 +17,24 @@ public class BeyondContribution extends ProblemException {
     private final transient BigDecimal left;
     private final String currency;
 
-    private BeyondContribution(String type, BigDecimal left, String currency) {
+    private ContributionExceeded(String type, BigDecimal left, String currency) {
         super("problem." + type, left, currency);
         this.type = type;
         this.left = left;
         this.currency = currency;
     }
 
-    static BeyondContribution received(Contribution of) {
-        return new BeyondContribution("beyond-received", of.unspent(), of.currency());
+    static ContributionExceeded received(Contribution of) {
+        return new ContributionExceeded("beyond-received", of.unspent(), of.currency());
     }
 
-    static BeyondContribution promised(Contribution of) {
-        return new BeyondContribution(PROMISED, of.outstanding(), of.currency());
+    static ContributionExceeded promised(Contribution of) {
+        return new ContributionExceeded(PROMISED, of.outstanding(), of.currency());
     }
 
     /** Overspending counts as a denied action. A receipt above the pledge is treated as a typing error. */
     @Override
-    public boolean refuses() {
+    public boolean countsAsRejection() {
         return !type.equals(PROMISED);
     }
 

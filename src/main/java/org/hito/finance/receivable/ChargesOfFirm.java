@@ -24,7 +24,7 @@ import org.springframework.stereotype.Component;
 /** Shows on a firm's page what it has paid and what it owes for services. */
 @Component
 @Order(3)
-class OwedByFirm implements AboutOrganisation {
+class ChargesOfFirm implements AboutOrganisation {
 
     private final ChargeTable table;
     private final SettledThings settled;
@@ -34,7 +34,7 @@ class OwedByFirm implements AboutOrganisation {
     private final Initiatives initiatives;
     private final TeamAccess team;
 
-    OwedByFirm(
+    ChargesOfFirm(
             ChargeTable table,
             SettledThings settled,
             Amounts amounts,
@@ -60,7 +60,7 @@ class OwedByFirm implements AboutOrganisation {
     }
 
     @Override
-    public Optional<Section> toItself(Organisation organisation) {
+    public Optional<Section> selfServiceSection(Organisation organisation) {
         return section(table.ofFirm(organisation.id()), "charge.of-itself", it -> line(it, null));
     }
 

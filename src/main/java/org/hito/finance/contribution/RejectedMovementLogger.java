@@ -21,7 +21,7 @@ import tools.jackson.databind.JsonNode;
  * auditors also see attempted payments. The entry is written after the rejected transaction has ended.
  */
 @Component
-public class MoneyRefusals {
+public class RejectedMovementLogger {
 
     private static final String TO_A_FIRM = "NO_MONEY_TO_FIRMS";
     private static final int LONGEST = 500;
@@ -29,7 +29,7 @@ public class MoneyRefusals {
     private final TransactionTemplate transaction;
     private final AuditLog auditLog;
 
-    MoneyRefusals(PlatformTransactionManager transactions, AuditLog auditLog) {
+    RejectedMovementLogger(PlatformTransactionManager transactions, AuditLog auditLog) {
         this.transaction = new TransactionTemplate(transactions);
         this.auditLog = auditLog;
     }
@@ -40,18 +40,18 @@ public class MoneyRefusals {
      * @param sent the submitted form, with the amount, payee and purpose
      * @param refused builds the audit entry, to which these values and the reason are added
      */
-    public <T> T telling(Supplier<T> movement, JsonNode sent, Supplier<AuditEntry> refused) {
+    public <T> T runAndLogRejection(Supplier<T> movement, JsonNode sent, Supplier<AuditEntry> refused) {
         JsonNode amount = sent.path("amount");
         try {
             return Objects.requireNonNull(transaction.execute(status -> movement.get()));
         } catch (ProblemException refusal) {
-            Optional<String> why = why(refusal).filter(it -> amount.isNumber());
+            Optional<String> why = rejectionCode(refusal).filter(it -> amount.isNumber());
             // pages wrap this in their own transaction, whose rollback would discard the entry
             why.ifPresent(
                     it -> AfterRequest.then(() -> transaction.executeWithoutResult(status -> auditLog.record(refused.get()
                             .with("amount", amount.decimalValue())
-                            .with("payee", words(sent.path("payee")))
-                            .with("concept", words(sent.path("concept")))
+                            .with("payee", textOrNull(sent.path("payee")))
+                            .with("concept", textOrNull(sent.path("concept")))
                             .with("refusal", it)
                             .with("left", refusal.members().get("left"))))));
             throw refusal;
@@ -59,7 +59,7 @@ public class MoneyRefusals {
     }
 
     /** Returns null for empty text or text longer than the form allows, because the rejected form may be invalid. */
-    private static @Nullable String words(JsonNode typed) {
+    private static @Nullable String textOrNull(JsonNode typed) {
         String words = typed.isString() ? typed.stringValue().strip() : "";
         return words.isEmpty() || words.length() > LONGEST ? null : words;
     }
@@ -68,7 +68,7 @@ public class MoneyRefusals {
      * Returns the code of a rejection due to a money rule or the current state. Typing errors and missing permissions are
      * not logged here.
      */
-    private static Optional<String> why(ProblemException refusal) {
+    private static Optional<String> rejectionCode(ProblemException refusal) {
         if (refusal instanceof FormInvalid invalid) {
             return invalid.fieldErrors().stream()
                             .anyMatch(it -> "no-money-to-firms".equals(it.args().get("kind")))

@@ -25,7 +25,7 @@ import org.springframework.test.web.servlet.MockMvc;
 
 /** Checks that resubmitting a phase's forms neither duplicates contributions nor loses those recorded by hand. */
 @HitoTest
-class PhaseResourcesTest {
+class PhaseContributionsTest {
 
     private static final LocalDate DAY = LocalDate.of(2031, 1, 15);
 
@@ -33,7 +33,7 @@ class PhaseResourcesTest {
     CreationScene scene;
 
     @Autowired
-    PhaseResources resources;
+    PhaseContributions resources;
 
     @Autowired
     Contributions contributions;
@@ -101,7 +101,7 @@ class PhaseResourcesTest {
     @Test
     void moneyOfThePastKeepsItsDate() {
         LocalDate from = LocalDate.of(2021, 3, 1);
-        secured(new PhaseResources.Told(
+        secured(new PhaseContributions.SecuredResource(
                 "Alcaldía",
                 ContributionSource.LOCAL,
                 null,
@@ -122,7 +122,7 @@ class PhaseResourcesTest {
 
     @Test
     void submittingTheFormAgainKeepsCorrectionsAndAnnulments() {
-        PhaseResources.Told[] rows = {
+        PhaseContributions.SecuredResource[] rows = {
             told("Alcaldía", 100, ContributionStatus.RECEIVED),
             told("Cámara", 50, ContributionStatus.PROMISED),
             told("Sena", 70, ContributionStatus.PROMISED)
@@ -232,15 +232,15 @@ class PhaseResourcesTest {
             UUID giver = register.parts(stage.initiative(), List.of(organisation))
                     .get(organisation)
                     .organisation();
-            contributions.stand(
+            contributions.syncWithForm(
                     stage.initiative(),
                     project,
                     "formulate-project",
-                    List.of(Promise.inKind(
+                    List.of(PledgeTerms.inKind(
                             giver,
                             ContributionSource.PRIVATE,
                             InKind.STAFF,
-                            new Measure(BigDecimal.TEN, "horas", Valuation.COST),
+                            new InKindMeasure(BigDecimal.TEN, "horas", Valuation.COST),
                             BigDecimal.ONE,
                             "COP",
                             DAY,
@@ -251,14 +251,14 @@ class PhaseResourcesTest {
 
     private void committed(Commitment... commitments) {
         in(() -> {
-            resources.committed(stage.initiative(), List.of(commitments));
+            resources.recordCommitments(stage.initiative(), List.of(commitments));
             return true;
         });
     }
 
-    private void secured(PhaseResources.Told... told) {
+    private void secured(PhaseContributions.SecuredResource... told) {
         in(() -> {
-            resources.secured(stage.initiative(), new BigDecimal(200), new BigDecimal(2), List.of(told));
+            resources.recordResources(stage.initiative(), new BigDecimal(200), new BigDecimal(2), List.of(told));
             return true;
         });
     }
@@ -272,8 +272,8 @@ class PhaseResourcesTest {
                 actor, CommitmentKind.MONEY, "Aporte", null, new BigDecimal(amount), "COP", "Gerente", DAY);
     }
 
-    private static PhaseResources.Told told(String contributor, int amount, ContributionStatus status) {
-        return new PhaseResources.Told(
+    private static PhaseContributions.SecuredResource told(String contributor, int amount, ContributionStatus status) {
+        return new PhaseContributions.SecuredResource(
                 contributor,
                 ContributionSource.LOCAL,
                 null,

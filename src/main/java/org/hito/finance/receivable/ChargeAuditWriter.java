@@ -9,11 +9,11 @@ import org.springframework.stereotype.Component;
 
 /** Writes the audit entries about charges and payments. */
 @Component
-class ChargeTrail {
+class ChargeAuditWriter {
 
     private final AuditLog auditLog;
 
-    ChargeTrail(AuditLog auditLog) {
+    ChargeAuditWriter(AuditLog auditLog) {
         this.auditLog = auditLog;
     }
 

@@ -24,7 +24,7 @@ import org.springframework.transaction.annotation.Transactional;
  * until phase III records that participant's contribution, so that nothing counts twice.
  */
 @Component
-public class PhaseResources {
+public class PhaseContributions {
 
     private static final String OF_PHASE_ONE = "record-commitments";
     private static final String OF_PHASE_THREE = "secure-resources";
@@ -36,7 +36,7 @@ public class PhaseResources {
     private final ResourcePlans plans;
     private final CommunityCalendar calendar;
 
-    PhaseResources(
+    PhaseContributions(
             ActorRegister register,
             Contributions contributions,
             ContributionTable table,
@@ -50,11 +50,11 @@ public class PhaseResources {
     }
 
     /**
-     * A resource as entered in phase III. {@link Promise} describes the components.
+     * A resource as entered in phase III. {@link PledgeTerms} describes the components.
      *
      * @param inKind null for cash
      */
-    public record Told(
+    public record SecuredResource(
             String contributor,
             ContributionSource source,
             @Nullable InKind inKind,
@@ -66,12 +66,12 @@ public class PhaseResources {
             String purpose) {
 
         /** Money that may be used from a past day on was pledged, and if so received, by that day. */
-        Promise by(UUID organisation, LocalDate today) {
-            return new Promise(
+        PledgeTerms by(UUID organisation, LocalDate today) {
+            return new PledgeTerms(
                     organisation,
                     source,
                     inKind,
-                    inKind == null ? null : new Measure(null, null, Valuation.MARKET_PRICE),
+                    inKind == null ? null : new InKindMeasure(null, null, Valuation.MARKET_PRICE),
                     amount,
                     currency,
                     status,
@@ -86,23 +86,23 @@ public class PhaseResources {
 
     /** Records the commitments of phase I, replacing the earlier ones. */
     @Transactional(propagation = Propagation.MANDATORY)
-    public void committed(UUID initiative, Collection<Commitment> commitments) {
-        committed(initiative, commitments, null);
+    public void recordCommitments(UUID initiative, Collection<Commitment> commitments) {
+        recordCommitments(initiative, commitments, null);
     }
 
     /** @param pledgedOn when they were made, for an initiative that is imported; null for today */
     @Transactional(propagation = Propagation.MANDATORY)
-    public void committed(UUID initiative, Collection<Commitment> commitments, @Nullable LocalDate pledgedOn) {
+    public void recordCommitments(UUID initiative, Collection<Commitment> commitments, @Nullable LocalDate pledgedOn) {
         register.commitments(initiative, commitments);
         List<Commitment> money = commitments.stream()
                 .filter(it -> it.kind() == CommitmentKind.MONEY && it.amount() != null)
                 .toList();
         Map<String, ActorRegister.Part> actors =
                 register.parts(initiative, money.stream().map(Commitment::actor).toList());
-        Set<UUID> known = table.toldBy(initiative, null, OF_PHASE_THREE).stream()
+        Set<UUID> known = table.enteredInForm(initiative, null, OF_PHASE_THREE).stream()
                 .map(Contribution::organisation)
                 .collect(Collectors.toSet());
-        contributions.stand(
+        contributions.syncWithForm(
                 initiative,
                 null,
                 OF_PHASE_ONE,
@@ -114,29 +114,29 @@ public class PhaseResources {
 
     /** Records the resources and needs of phase III, replacing the earlier ones. */
     @Transactional(propagation = Propagation.MANDATORY)
-    public void secured(UUID initiative, BigDecimal yearlyBudget, BigDecimal years, Collection<Told> told) {
-        plans.tell(initiative, new ResourcePlan(yearlyBudget, PESOS, years));
-        secured(initiative, told);
+    public void recordResources(UUID initiative, BigDecimal yearlyBudget, BigDecimal years, Collection<SecuredResource> told) {
+        plans.save(initiative, new ResourcePlan(yearlyBudget, PESOS, years));
+        recordResources(initiative, told);
     }
 
     /** Records the resources of phase III without a resource plan. */
     @Transactional(propagation = Propagation.MANDATORY)
-    public void secured(UUID initiative, Collection<Told> told) {
+    public void recordResources(UUID initiative, Collection<SecuredResource> told) {
         Map<String, ActorRegister.Part> actors =
-                register.parts(initiative, told.stream().map(Told::contributor).toList());
-        List<Promise> promises = told.stream()
+                register.parts(initiative, told.stream().map(SecuredResource::contributor).toList());
+        List<PledgeTerms> promises = told.stream()
                 .map(it -> it.by(organisation(actors.get(it.contributor())), calendar.today()))
                 .toList();
-        contributions.stand(initiative, null, OF_PHASE_THREE, promises);
-        Set<UUID> now = promises.stream().map(Promise::organisation).collect(Collectors.toSet());
-        table.toldBy(initiative, null, OF_PHASE_ONE).stream()
+        contributions.syncWithForm(initiative, null, OF_PHASE_THREE, promises);
+        Set<UUID> now = promises.stream().map(PledgeTerms::organisation).collect(Collectors.toSet());
+        table.enteredInForm(initiative, null, OF_PHASE_ONE).stream()
                 .filter(it -> now.contains(it.organisation()) && it.received().signum() == 0)
                 .forEach(contributions::drop);
     }
 
-    private static Promise promise(Commitment it, ActorRegister.@Nullable Part actor) {
+    private static PledgeTerms promise(Commitment it, ActorRegister.@Nullable Part actor) {
         ActorKind kind = actor == null ? null : actor.kind();
-        return Promise.cash(
+        return PledgeTerms.cash(
                 organisation(actor),
                 ContributionSource.of(kind),
                 Objects.requireNonNull(it.amount()),

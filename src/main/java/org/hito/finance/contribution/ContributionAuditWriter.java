@@ -15,7 +15,7 @@ import org.springframework.stereotype.Component;
 
 /** Writes the audit entries about contributions to the history of their initiative. */
 @Component
-class ContributionTrail {
+class ContributionAuditWriter {
 
     static final String WITHDRAWN_AT = "withdrawnAt";
     static final String CORRECTED = "actor.contribution-corrected";
@@ -27,17 +27,17 @@ class ContributionTrail {
 
     private final AuditLog auditLog;
 
-    ContributionTrail(AuditLog auditLog) {
+    ContributionAuditWriter(AuditLog auditLog) {
         this.auditLog = auditLog;
     }
 
     /** @param received the receipts declared in the pledge's own form */
     void promised(Contribution it, List<Movement> received) {
-        auditLog.record(told("actor.contribution-recorded", it, received));
+        auditLog.record(entryWithTerms("actor.contribution-recorded", it, received));
     }
 
     void changed(Contribution before, Contribution after, List<Movement> received) {
-        auditLog.record(told("actor.contribution-changed", after, received)
+        auditLog.record(entryWithTerms("actor.contribution-changed", after, received)
                 .changed("promise", before.amount() + " " + due(before), after.amount() + " " + due(after)));
     }
 
@@ -83,8 +83,8 @@ class ContributionTrail {
     void edited(Contribution after, PledgeChange change, List<Movement> received) {
         AuditEntry entry =
                 switch (change.kind()) {
-                    case CORRECTED -> told(CORRECTED, after, received);
-                    case RESCHEDULED -> told(RESCHEDULED, after, received);
+                    case CORRECTED -> entryWithTerms(CORRECTED, after, received);
+                    case RESCHEDULED -> entryWithTerms(RESCHEDULED, after, received);
                     case WRITTEN_OFF -> entry(WRITTEN_OFF, after);
                 };
         auditLog.record(entry.with("change", change.id().toString())
@@ -128,16 +128,16 @@ class ContributionTrail {
         auditLog.record(entry);
     }
 
-    private static AuditEntry told(String event, Contribution it, List<Movement> received) {
-        Measure measure = it.measure();
+    private static AuditEntry entryWithTerms(String event, Contribution it, List<Movement> received) {
+        InKindMeasure inKindMeasure = it.measure();
         return entry(event, it)
                 .with("pledgedOn", text(it.pledgedOn()))
                 .with("firstDue", text(it.firstDue()))
                 .with("contributionSource", it.source().name())
                 .with("inKind", it.inKind() == null ? null : it.inKind().name())
-                .with("quantity", measure == null ? null : measure.quantity())
-                .with("unit", measure == null ? null : measure.unit())
-                .with("valuation", measure == null ? null : measure.valuation().name())
+                .with("quantity", inKindMeasure == null ? null : inKindMeasure.quantity())
+                .with("unit", inKindMeasure == null ? null : inKindMeasure.unit())
+                .with("valuation", inKindMeasure == null ? null : inKindMeasure.valuation().name())
                 .with("documents", it.evidence())
                 .with(
                         "receivedAs",

@@ -12,13 +12,13 @@ import org.springframework.stereotype.Component;
 
 /** Notifies the director when somebody else annuls or corrects money. */
 @Component
-public class DirectorNotices {
+public class DirectorMoneyNotifier {
 
     private final Team team;
     private final Notices notices;
     private final People people;
 
-    DirectorNotices(Team team, Notices notices, People people) {
+    DirectorMoneyNotifier(Team team, Notices notices, People people) {
         this.team = team;
         this.notices = notices;
         this.people = people;

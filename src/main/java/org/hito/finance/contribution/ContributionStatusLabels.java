@@ -9,13 +9,13 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
 /** Describes a contribution's status in the user's language. */
-@Component("contributionWords")
-public class ContributionWords {
+@Component("contributionStatusLabels")
+public class ContributionStatusLabels {
 
     private final SettledThings settled;
     private final MessageSource messages;
 
-    ContributionWords(SettledThings settled, MessageSource messages) {
+    ContributionStatusLabels(SettledThings settled, MessageSource messages) {
         this.settled = settled;
         this.messages = messages;
     }

@@ -18,12 +18,12 @@ import org.springframework.stereotype.Component;
  * no project.
  */
 @Component
-public class ProjectsFunded {
+public class FundedProjectLookup {
 
     private final ObjectProvider<FundedProjects> projects;
     private final FirmsOfCluster firms;
 
-    ProjectsFunded(ObjectProvider<FundedProjects> projects, FirmsOfCluster firms) {
+    FundedProjectLookup(ObjectProvider<FundedProjects> projects, FirmsOfCluster firms) {
         this.projects = projects;
         this.firms = firms;
     }
@@ -43,38 +43,38 @@ public class ProjectsFunded {
     }
 
     public void lock(@Nullable UUID project) {
-        who(project).ifPresent(it -> it.lock(Objects.requireNonNull(project)));
+        providerFor(project).ifPresent(it -> it.lock(Objects.requireNonNull(project)));
     }
 
-    Permission takes(@Nullable UUID project) {
-        return who(project).map(it -> it.takes(Objects.requireNonNull(project))).orElseGet(Permission::granted);
+    Permission mayPledge(@Nullable UUID project) {
+        return providerFor(project).map(it -> it.mayPledge(Objects.requireNonNull(project))).orElseGet(Permission::granted);
     }
 
-    Permission moves(@Nullable UUID project) {
-        return who(project).map(it -> it.moves(Objects.requireNonNull(project))).orElseGet(Permission::granted);
+    Permission mayMoveMoney(@Nullable UUID project) {
+        return providerFor(project).map(it -> it.mayMoveMoney(Objects.requireNonNull(project))).orElseGet(Permission::granted);
     }
 
-    Permission spends(Contribution of) {
-        return who(of.project()).map(it -> it.spends(of)).orElseGet(Permission::granted);
+    Permission maySpend(Contribution of) {
+        return providerFor(of.project()).map(it -> it.maySpend(of)).orElseGet(Permission::granted);
     }
 
-    Permission spares(Contribution contribution) {
-        return who(contribution.project()).map(it -> it.spares(contribution)).orElseGet(Permission::granted);
+    Permission mayWithdraw(Contribution contribution) {
+        return providerFor(contribution.project()).map(it -> it.mayWithdraw(contribution)).orElseGet(Permission::granted);
     }
 
     /** Returns the message key that explains why the contribution's money is frozen and what to do. */
     public Optional<String> frozen(Contribution of) {
-        return who(of.project()).flatMap(it -> it.frozen(Objects.requireNonNull(of.project())));
+        return providerFor(of.project()).flatMap(it -> it.frozen(Objects.requireNonNull(of.project())));
     }
 
     /** Returns the date of the first release to the contribution's project; empty without a project or before any release. */
     Optional<LocalDate> fundedSince(Contribution of) {
-        return who(of.project()).flatMap(it -> it.fundedSince(Objects.requireNonNull(of.project())));
+        return providerFor(of.project()).flatMap(it -> it.fundedSince(Objects.requireNonNull(of.project())));
     }
 
     /** Returns how much of the contribution the gates allow to be spent now; empty if they set no limit. */
     Optional<BigDecimal> limit(Contribution of) {
-        return who(of.project()).flatMap(it -> it.limit(of));
+        return providerFor(of.project()).flatMap(it -> it.limit(of));
     }
 
     /** The module that runs projects, for what needs an existing project. */
@@ -85,12 +85,12 @@ public class ProjectsFunded {
     /** Whether the payee is a firm. An initiative never gives money to firms, whatever the purpose (Q21). */
     boolean isFirm(Contribution of, String payee) {
         return firms.of(of.initiative()).test(payee)
-                || who(of.project()).filter(it -> it.benefits(of, payee)).isPresent();
+                || providerFor(of.project()).filter(it -> it.paysBeneficiary(of, payee)).isPresent();
     }
 
-    private Optional<FundedProjects> who(@Nullable UUID project) {
+    private Optional<FundedProjects> providerFor(@Nullable UUID project) {
         return project == null
                 ? Optional.empty()
-                : projects.stream().filter(it -> it.knows(project)).findFirst();
+                : projects.stream().filter(it -> it.exists(project)).findFirst();
     }
 }

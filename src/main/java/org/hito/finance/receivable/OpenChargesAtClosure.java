@@ -16,7 +16,7 @@ import org.springframework.transaction.annotation.Transactional;
 
 /** Lists the charges still open when an initiative closes. Each is either handed over for collection or written off. */
 @Component
-class OwedAtEnd implements OpenAtEnd {
+class OpenChargesAtClosure implements OpenAtEnd {
 
     private final ChargeList charges;
     private final WriteOffCharge writeOff;
@@ -24,7 +24,7 @@ class OwedAtEnd implements OpenAtEnd {
     private final Amounts amounts;
     private final MessageSource messages;
 
-    OwedAtEnd(
+    OpenChargesAtClosure(
             ChargeList charges,
             WriteOffCharge writeOff,
             SettledThings settled,
@@ -39,7 +39,7 @@ class OwedAtEnd implements OpenAtEnd {
 
     /** A line for each currency. */
     @Override
-    public List<Open> openAtEnd(UUID initiative) {
+    public List<Open> openItems(UUID initiative) {
         List<Charge> open = charges.open(initiative);
         return charges.of(initiative).stream()
                 .filter(it -> it.due().signum() > 0)
@@ -48,7 +48,7 @@ class OwedAtEnd implements OpenAtEnd {
                                 .filter(charge -> charge.currency().equals(it.currency()))
                                 .map(Charge::id)
                                 .toList(),
-                        said(it)))
+                        label(it)))
                 .toList();
     }
 
@@ -64,7 +64,7 @@ class OwedAtEnd implements OpenAtEnd {
         }
     }
 
-    private String said(Earned it) {
+    private String label(Earned it) {
         return messages.getMessage(
                 "charge.open", new Object[] {amounts.of(it.due(), it.currency())}, LocaleContextHolder.getLocale());
     }

@@ -30,11 +30,11 @@ import org.jspecify.annotations.Nullable;
  * @param evidence ids of documents of the initiative
  * @param pledgedOn null for the day on which it is recorded
  */
-public record Promise(
+public record PledgeTerms(
         UUID organisation,
         ContributionSource source,
         @Nullable InKind inKind,
-        @Nullable Measure measure,
+        @Nullable InKindMeasure measure,
         BigDecimal amount,
         String currency,
         ContributionStatus told,
@@ -45,19 +45,19 @@ public record Promise(
         List<String> evidence,
         @Nullable LocalDate pledgedOn) {
 
-    public Promise {
+    public PledgeTerms {
         amount = Plain.number(amount);
         evidence = List.copyOf(evidence);
     }
 
-    public static Promise cash(
+    public static PledgeTerms cash(
             UUID organisation,
             ContributionSource source,
             BigDecimal amount,
             String currency,
             @Nullable LocalDate due,
             String purpose) {
-        return new Promise(
+        return new PledgeTerms(
                 organisation,
                 source,
                 null,
@@ -73,16 +73,16 @@ public record Promise(
                 null);
     }
 
-    public static Promise inKind(
+    public static PledgeTerms inKind(
             UUID organisation,
             ContributionSource source,
             InKind what,
-            Measure measure,
+            InKindMeasure measure,
             BigDecimal worth,
             String currency,
             @Nullable LocalDate due,
             String purpose) {
-        return new Promise(
+        return new PledgeTerms(
                 organisation,
                 source,
                 what,
@@ -99,8 +99,8 @@ public record Promise(
     }
 
     /** Returns a copy with the given pledge date. */
-    Promise on(@Nullable LocalDate day) {
-        return new Promise(
+    PledgeTerms on(@Nullable LocalDate day) {
+        return new PledgeTerms(
                 organisation,
                 source,
                 inKind,
@@ -117,8 +117,8 @@ public record Promise(
     }
 
     /** Returns a copy with the period in which the money may be used. */
-    Promise usable(@Nullable LocalDate first, @Nullable LocalDate last) {
-        return new Promise(
+    PledgeTerms usable(@Nullable LocalDate first, @Nullable LocalDate last) {
+        return new PledgeTerms(
                 organisation,
                 source,
                 inKind,
@@ -135,8 +135,8 @@ public record Promise(
     }
 
     /** The terms of a stored contribution. */
-    static Promise of(Contribution it) {
-        return new Promise(
+    static PledgeTerms of(Contribution it) {
+        return new PledgeTerms(
                 it.organisation(),
                 it.source(),
                 it.inKind(),
@@ -163,18 +163,18 @@ public record Promise(
     }
 
     /** The keys, in the form {@code record-contribution}, of the terms in which the other promise differs. */
-    List<String> differences(Promise other) {
-        Map<String, Function<Promise, @Nullable Object>> terms = new LinkedHashMap<>();
-        terms.put("contributor", Promise::organisation);
-        terms.put("source", Promise::source);
+    List<String> differences(PledgeTerms other) {
+        Map<String, Function<PledgeTerms, @Nullable Object>> terms = new LinkedHashMap<>();
+        terms.put("contributor", PledgeTerms::organisation);
+        terms.put("source", PledgeTerms::source);
         terms.put("inKind", it -> Arrays.asList(it.inKind, it.measure));
-        terms.put("amount", Promise::amount);
-        terms.put("currency", Promise::currency);
-        terms.put("pledgedOn", Promise::pledgedOn);
-        terms.put("due", Promise::due);
-        terms.put("purpose", Promise::purpose);
-        terms.put("signed", Promise::signed);
-        terms.put("evidence", Promise::evidence);
+        terms.put("amount", PledgeTerms::amount);
+        terms.put("currency", PledgeTerms::currency);
+        terms.put("pledgedOn", PledgeTerms::pledgedOn);
+        terms.put("due", PledgeTerms::due);
+        terms.put("purpose", PledgeTerms::purpose);
+        terms.put("signed", PledgeTerms::signed);
+        terms.put("evidence", PledgeTerms::evidence);
         terms.values().removeIf(it -> Objects.equals(it.apply(this), it.apply(other)));
         return List.copyOf(terms.keySet());
     }
@@ -189,7 +189,7 @@ public record Promise(
     }
 
     /** Whether all terms match, ignoring whether it was received. */
-    boolean tells(Contribution it) {
+    boolean hasSameTerms(Contribution it) {
         return terms().equals(of(it).terms());
     }
 
