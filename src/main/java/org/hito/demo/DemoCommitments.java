@@ -3,7 +3,7 @@ package org.hito.demo;
 import java.util.UUID;
 import org.hito.firms.commitment.CheckCommitments;
 import org.hito.firms.commitment.Commitments;
-import org.hito.firms.commitment.FollowedCommitment;
+import org.hito.firms.commitment.CommitmentWithResult;
 import org.hito.workflow.task.FormCommands;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
@@ -26,7 +26,7 @@ class DemoCommitments {
     void recordOutcome(UUID initiative, String by, ObjectNode told) {
         UUID commitment = commitments.of(initiative).stream()
                 .filter(it -> it.by().name().equals(by))
-                .map(FollowedCommitment::id)
+                .map(CommitmentWithResult::id)
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException(by + " has committed to nothing"));
         ObjectNode data = told.objectNode();

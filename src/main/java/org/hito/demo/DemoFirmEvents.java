@@ -8,11 +8,11 @@ import org.hito.command.Target;
 import org.hito.demo.DemoStory.OperationStep;
 import org.hito.firms.deal.AgreeContact;
 import org.hito.firms.deal.RecordDeal;
-import org.hito.firms.event.ConveneEncounter;
-import org.hito.firms.event.Encounters;
-import org.hito.firms.event.MarkGuests;
-import org.hito.firms.event.SentMarks;
-import org.hito.firms.event.SentMarks.SentMark;
+import org.hito.firms.event.ConveneFirmEvent;
+import org.hito.firms.event.FirmEvents;
+import org.hito.firms.event.CheckInGuests;
+import org.hito.firms.event.CheckInRequest;
+import org.hito.firms.event.CheckInRequest.CheckInMark;
 import org.hito.form.FormOption;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
@@ -34,7 +34,7 @@ import tools.jackson.databind.node.ObjectNode;
 @Profile("demo")
 class DemoFirmEvents {
 
-    private final Encounters encounters;
+    private final FirmEvents firmEvents;
     private final MyTasks tasks;
     private final HandleTask handle;
     private final CompleteTask complete;
@@ -42,13 +42,13 @@ class DemoFirmEvents {
     private final Commands runner;
 
     DemoFirmEvents(
-            Encounters encounters,
+            FirmEvents firmEvents,
             MyTasks tasks,
             HandleTask handle,
             CompleteTask complete,
             FormCommands commands,
             Commands runner) {
-        this.encounters = encounters;
+        this.firmEvents = firmEvents;
         this.tasks = tasks;
         this.handle = handle;
         this.complete = complete;
@@ -59,7 +59,7 @@ class DemoFirmEvents {
     void act(OperationStep it, UUID initiative) {
         ObjectNode data = it.data();
         switch (it.what()) {
-            case "encounter" -> commands.submit(ConveneEncounter.class, initiative, data);
+            case "encounter" -> commands.submit(ConveneFirmEvent.class, initiative, data);
             case "invitation" -> task(initiative, "answer-invitation", String.valueOf(it.firm()), data);
             case "meetings" -> task(initiative, "plan-meetings", String.valueOf(it.of()), data);
             case "conclusion" -> task(initiative, "conclude-encounter", String.valueOf(it.of()), data);
@@ -72,7 +72,7 @@ class DemoFirmEvents {
     private void at(UUID encounter, OperationStep it) {
         switch (it.what()) {
             case "door" ->
-                runner.run(MarkGuests.class, Target.of(encounter), new SentMarks(marks(encounter, it.data()), null));
+                runner.run(CheckInGuests.class, Target.of(encounter), new CheckInRequest(marks(encounter, it.data()), null));
             case "agreed" ->
                 commands.submit(
                         AgreeContact.class,
@@ -88,7 +88,7 @@ class DemoFirmEvents {
     }
 
     private UUID named(UUID initiative, OperationStep it) {
-        return encounters.of(initiative).stream()
+        return firmEvents.of(initiative).stream()
                 .filter(found -> found.name().equals(it.of()))
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("Nobody meets at " + it.of()))
@@ -110,12 +110,12 @@ class DemoFirmEvents {
     }
 
     /** Returns the check-ins of those who attended, some without an invitation. */
-    private List<SentMark> marks(UUID encounter, ObjectNode data) {
+    private List<CheckInMark> marks(UUID encounter, ObjectNode data) {
         Handed handed = commands.form(RecordDeal.class, encounter);
-        List<SentMark> marks = new ArrayList<>();
+        List<CheckInMark> marks = new ArrayList<>();
         data.path("came")
-                .forEach(it -> marks.add(new SentMark(option(handed, "seller", it.asString()), null, true, null)));
-        data.path("unannounced").forEach(it -> marks.add(new SentMark(null, it.asString(), true, null)));
+                .forEach(it -> marks.add(new CheckInMark(option(handed, "seller", it.asString()), null, true, null)));
+        data.path("unannounced").forEach(it -> marks.add(new CheckInMark(null, it.asString(), true, null)));
         return marks;
     }
 

@@ -89,7 +89,7 @@ class FirmTradeTest {
 
     @Test
     void aReferralAnswersANeedAndOnlyTheTeamAndTheFirmSeeIt() {
-        needsOfPhase(List.of(new PhaseNeeds.Named("Capital de trabajo", seller.name(), null)));
+        needsOfPhase(List.of(new PhaseNeeds.NeedRow("Capital de trabajo", seller.name(), null)));
         String need = "/needs/" + values(director, path + "/needs", "id").get(0);
         Map<String, Object> referral = Map.of("institution", "Bancóldex", "referredOn", DAY);
         String edit = "/referrals/" + id(send(201, director, need + "/referrals", referral)) + "/edit";
@@ -288,8 +288,8 @@ class FirmTradeTest {
         });
     }
 
-    private void needsOfPhase(List<PhaseNeeds.Named> named) {
-        transaction.executeWithoutResult(status -> phaseNeeds.tell(stage.initiative(), "bottlenecks", named));
+    private void needsOfPhase(List<PhaseNeeds.NeedRow> named) {
+        transaction.executeWithoutResult(status -> phaseNeeds.syncWithForm(stage.initiative(), "bottlenecks", named));
     }
 
     private String table(String name) {

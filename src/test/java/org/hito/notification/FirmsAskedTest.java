@@ -14,8 +14,8 @@ import java.util.UUID;
 import org.hito.audit.RecordCheck;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
-import org.hito.firms.question.DueOutcomes;
-import org.hito.firms.reminder.DueReminders;
+import org.hito.firms.question.OutcomeQuestionScheduler;
+import org.hito.firms.reminder.PaymentReminderScheduler;
 import org.hito.firms.service.ServiceLine;
 import org.hito.organisation.register.ActorFacts;
 import org.hito.organisation.register.ActorKind;
@@ -59,10 +59,10 @@ class FirmsAskedTest {
     MailRounds rounds;
 
     @Autowired
-    DueOutcomes due;
+    OutcomeQuestionScheduler due;
 
     @Autowired
-    DueReminders reminders;
+    PaymentReminderScheduler reminders;
 
     @Autowired
     MovableClock clock;
@@ -167,13 +167,13 @@ class FirmsAskedTest {
         assertThat(items(needs)).hasSize(2);
         assertThat(items(needs + "/questions")).isEmpty();
         door.gone.clear();
-        due.ask();
+        due.sendDueQuestions();
         rounds.round();
         assertThat(letters()).isEmpty();
 
         clock.advance(Duration.ofDays(100));
-        due.ask();
-        due.ask();
+        due.sendDueQuestions();
+        due.sendDueQuestions();
         String link = link("planta@ejemplo.org");
         assertThat(letters()).hasSize(1);
         assertThat(Answer.of(mvc, 200, get(link).accept(HTML)))
@@ -203,7 +203,7 @@ class FirmsAskedTest {
         String need = answered(firm);
         clock.advance(Duration.ofDays(100));
 
-        due.ask();
+        due.sendDueQuestions();
         send(201, post(needs + "/questions"), asked(firm));
         rounds.round();
         assertThat(letters()).isEmpty();
@@ -292,7 +292,7 @@ class FirmsAskedTest {
         String link = link("bodega@ejemplo.org");
         door.gone.clear();
         clock.advance(Duration.ofDays(100));
-        due.ask();
+        due.sendDueQuestions();
         assertThat(creation.waiting(stage)).contains("record-outcome");
 
         both.forEach(it ->

@@ -5,27 +5,27 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hito.dashboard.calendar.CalendarItem.Kind;
-import org.hito.firms.event.Encounter;
-import org.hito.firms.event.EncounterStatus;
-import org.hito.firms.event.Encounters;
+import org.hito.firms.event.FirmEvent;
+import org.hito.firms.event.FirmEventStatus;
+import org.hito.firms.event.FirmEvents;
 import org.springframework.stereotype.Component;
 
 /** Loads one calendar entry for each day of the firm events that the current user helps to organise. */
 @Component
 class FirmEventCalendarItems {
-    private final Encounters encounters;
+    private final FirmEvents firmEvents;
 
-    FirmEventCalendarItems(Encounters encounters) {
-        this.encounters = encounters;
+    FirmEventCalendarItems(FirmEvents firmEvents) {
+        this.firmEvents = firmEvents;
     }
 
     Stream<CalendarItem> between(LocalDate from, LocalDate to) {
-        return encounters.organised(from, to).stream()
-                .filter(it -> it.status() != EncounterStatus.CALLED_OFF)
+        return firmEvents.organised(from, to).stream()
+                .filter(it -> it.status() != FirmEventStatus.CALLED_OFF)
                 .flatMap(FirmEventCalendarItems::days);
     }
 
-    private static Stream<CalendarItem> days(Encounter it) {
+    private static Stream<CalendarItem> days(FirmEvent it) {
         List<LocalDate> days =
                 it.firstDay().datesUntil(it.lastDay().plusDays(1)).toList();
         return IntStream.range(0, days.size())

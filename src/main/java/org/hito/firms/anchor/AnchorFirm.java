@@ -18,19 +18,19 @@ import org.jspecify.annotations.Nullable;
  * @param person who recorded this version
  */
 public record AnchorFirm(
-        UUID id, int version, UUID initiative, Need.Firm firm, List<Pull> pulls, UUID person, Instant at) {
+        UUID id, int version, UUID initiative, Need.Firm firm, List<LinkedFirm> pulls, UUID person, Instant at) {
 
     /**
      * @param what a description of the relationship
      * @param yearly Colombian pesos per year; null if unknown or if no money is involved
      */
     @Schema(name = "Pull")
-    public record Pull(Need.Firm firm, PullKind kind, @Nullable String what, @Nullable BigDecimal yearly) {}
+    public record LinkedFirm(Need.Firm firm, PullKind kind, @Nullable String what, @Nullable BigDecimal yearly) {}
 
     /** Returns the sum of the known amounts, in pesos per year. */
     @JsonProperty
     public BigDecimal yearly() {
-        return pulls.stream().map(Pull::yearly).filter(Objects::nonNull).reduce(BigDecimal.ZERO, BigDecimal::add);
+        return pulls.stream().map(LinkedFirm::yearly).filter(Objects::nonNull).reduce(BigDecimal.ZERO, BigDecimal::add);
     }
 
     /** Counts the distinct linked firms; one firm may have several links. */

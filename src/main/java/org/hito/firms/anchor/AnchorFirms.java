@@ -38,7 +38,7 @@ public class AnchorFirms implements SubjectLoader<AnchorFirm> {
     /** Returns the records in which a firm is the anchor or a linked firm, limited to those that the current user may see. */
     List<AnchorFirm> withFirm(UUID organisation) {
         return table.withFirm(organisation).stream()
-                .filter(it -> sees(it.initiative()))
+                .filter(it -> mayRead(it.initiative()))
                 .toList();
     }
 
@@ -54,14 +54,14 @@ public class AnchorFirms implements SubjectLoader<AnchorFirm> {
 
     private List<AnchorFirm> known(UUID id) {
         List<AnchorFirm> versions = table.versions(id);
-        if (versions.isEmpty() || !sees(versions.get(0).initiative())) {
+        if (versions.isEmpty() || !mayRead(versions.get(0).initiative())) {
             throw new NotFound(UNKNOWN);
         }
         return versions;
     }
 
     /** Whether the current user may read the initiative's anchor firms. */
-    public boolean sees(UUID initiative) {
+    public boolean mayRead(UUID initiative) {
         Sight sight = access.sight(initiatives.get(initiative));
         return sight == Sight.TEAM || sight == Sight.AUDIT;
     }

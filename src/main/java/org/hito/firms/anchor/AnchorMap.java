@@ -98,7 +98,7 @@ public record AnchorMap(int width, int height, List<Box> boxes, List<Line> lines
         columns.put(Column.ANCHOR, pulling);
         columns.put(Column.AFTER, new LinkedHashSet<>());
         for (AnchorFirm anchor : anchors) {
-            for (AnchorFirm.Pull it : anchor.pulls()) {
+            for (AnchorFirm.LinkedFirm it : anchor.pulls()) {
                 boolean placed = columns.values().stream().anyMatch(column -> column.contains(it.firm()));
                 if (!placed) {
                     Objects.requireNonNull(
@@ -110,7 +110,7 @@ public record AnchorMap(int width, int height, List<Box> boxes, List<Line> lines
         return columns;
     }
 
-    private static Column column(AnchorFirm.Pull it, @Nullable ChainLink link) {
+    private static Column column(AnchorFirm.LinkedFirm it, @Nullable ChainLink link) {
         boolean after = it.kind() == PullKind.DISTRIBUTION || link != null && AFTER.contains(link);
         return after ? Column.AFTER : Column.BEFORE;
     }
@@ -144,7 +144,7 @@ public record AnchorMap(int width, int height, List<Box> boxes, List<Line> lines
     private static Map<Need.Firm, BigDecimal> sums(AnchorFirm anchor) {
         return anchor.pulls().stream()
                 .collect(Collectors.groupingBy(
-                        AnchorFirm.Pull::firm,
+                        AnchorFirm.LinkedFirm::firm,
                         LinkedHashMap::new,
                         Collectors.reducing(
                                 BigDecimal.ZERO,

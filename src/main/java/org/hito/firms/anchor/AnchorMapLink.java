@@ -17,7 +17,7 @@ class AnchorMapLink implements ClusterMapLink {
 
     @Override
     public Optional<Link> of(UUID initiative) {
-        return anchors.sees(initiative)
+        return anchors.mayRead(initiative)
                 ? Optional.of(new Link("anchor.map.firms", "/initiatives/" + initiative + "/anchors"))
                 : Optional.empty();
     }

@@ -82,7 +82,7 @@ class AnchorTable {
             throw StateMoved.slip("problem.anchor-changed");
         }
         for (int i = 0; i < it.pulls().size(); i++) {
-            AnchorFirm.Pull pull = it.pulls().get(i);
+            AnchorFirm.LinkedFirm linkedFirm = it.pulls().get(i);
             jdbc.sql(
                             """
                             INSERT INTO business_pull (anchor, version, position, organisation, kind, what, yearly)
@@ -91,10 +91,10 @@ class AnchorTable {
                     .param(it.id())
                     .param(it.version())
                     .param(i)
-                    .param(pull.firm().id())
-                    .param(pull.kind().name())
-                    .param(pull.what())
-                    .param(pull.yearly())
+                    .param(linkedFirm.firm().id())
+                    .param(linkedFirm.kind().name())
+                    .param(linkedFirm.what())
+                    .param(linkedFirm.yearly())
                     .update();
         }
     }

@@ -82,7 +82,7 @@ class AnchorVersions {
                 initiative,
                 firm(form.anchor()),
                 Objects.requireNonNullElse(form.pulls(), List.<NameAnchorForm.Row>of()).stream()
-                        .map(it -> new AnchorFirm.Pull(firm(it.firm()), it.kind(), it.what(), it.yearly()))
+                        .map(it -> new AnchorFirm.LinkedFirm(firm(it.firm()), it.kind(), it.what(), it.yearly()))
                         .toList(),
                 currentActor.person(),
                 clock.instant());
@@ -107,7 +107,7 @@ class AnchorVersions {
                 ? Set.of()
                 : Stream.concat(
                                 Stream.of(before.firm()),
-                                before.pulls().stream().map(AnchorFirm.Pull::firm))
+                                before.pulls().stream().map(AnchorFirm.LinkedFirm::firm))
                         .map(it -> it.id().toString())
                         .collect(Collectors.toSet());
         return Stream.concat(

@@ -70,7 +70,7 @@ public class ChangeAnchor implements FormCommand<AnchorFirm, AnchorFirm>, Versio
                 .toList();
         ObjectNode data = json.createObjectNode().put(AnchorVersions.ANCHOR, anchor.value());
         ArrayNode rows = data.putArray(AnchorVersions.PULLS);
-        for (AnchorFirm.Pull it : before.pulls()) {
+        for (AnchorFirm.LinkedFirm it : before.pulls()) {
             ObjectNode row = rows.addObject()
                     .put(AnchorVersions.FIRM, it.firm().id().toString())
                     .put("kind", it.kind().name());

@@ -6,9 +6,9 @@ import java.util.UUID;
 import org.hito.annulment.batch.ImportKind;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
-import org.hito.firms.event.Encounter;
-import org.hito.firms.event.EncounterStatus;
-import org.hito.firms.event.Encounters;
+import org.hito.firms.event.FirmEvent;
+import org.hito.firms.event.FirmEventStatus;
+import org.hito.firms.event.FirmEvents;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
@@ -32,35 +32,35 @@ public class AttendanceImporter implements Importer, SubjectLoader<Upload> {
 
     private final Imports flow;
     private final AttendanceSchema schema;
-    private final Encounters encounters;
+    private final FirmEvents firmEvents;
     private final TeamAccess team;
     private final MessageSource texts;
 
     AttendanceImporter(
-            Imports flow, AttendanceSchema schema, Encounters encounters, TeamAccess team, MessageSource texts) {
+            Imports flow, AttendanceSchema schema, FirmEvents firmEvents, TeamAccess team, MessageSource texts) {
         this.flow = flow;
         this.schema = schema;
-        this.encounters = encounters;
+        this.firmEvents = firmEvents;
         this.team = team;
         this.texts = texts;
     }
 
     @Bean
-    static ImportKind attendanceImports(Encounters encounters, TeamAccess team) {
+    static ImportKind attendanceImports(FirmEvents firmEvents, TeamAccess team) {
         return new ImportKind(
                 NAME,
-                batch -> encounters.sees(batch.owner()),
+                batch -> firmEvents.sees(batch.owner()),
                 batch -> team.permission(batch.owner()),
                 batch -> "/initiatives/" + batch.owner() + "/encounters");
     }
 
     /** Whoever may check firms in may import their attendance. */
-    public Permission permission(Encounter event) {
+    public Permission permission(FirmEvent event) {
         return team.permission(event.initiative())
                 .unless(
-                        event.status() == EncounterStatus.CALLED_OFF,
+                        event.status() == FirmEventStatus.CALLED_OFF,
                         () -> new StateMoved("problem.encounter-called-off"))
-                .and(encounters.begun(event));
+                .and(firmEvents.begun(event));
     }
 
     /** Stores a file for a caller who cannot be asked about its columns. */
@@ -68,8 +68,8 @@ public class AttendanceImporter implements Importer, SubjectLoader<Upload> {
         return flow.store(this, event, List.of(file), answers, (upload, progress) -> valid(upload));
     }
 
-    public Encounter event(Upload upload) {
-        return encounters.get(Objects.requireNonNull(upload.scope()));
+    public FirmEvent event(Upload upload) {
+        return firmEvents.get(Objects.requireNonNull(upload.scope()));
     }
 
     @Override
@@ -94,7 +94,7 @@ public class AttendanceImporter implements Importer, SubjectLoader<Upload> {
 
     @Override
     public ImportSchema authorisedSchema(@Nullable UUID scope) {
-        permission(encounters.get(Objects.requireNonNull(scope))).require();
+        permission(firmEvents.get(Objects.requireNonNull(scope))).require();
         return schema;
     }
 

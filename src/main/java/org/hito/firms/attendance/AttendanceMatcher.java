@@ -12,8 +12,8 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.firms.attendance.AttendanceList.AttendanceChange;
-import org.hito.firms.event.Encounter;
-import org.hito.firms.event.Encounters;
+import org.hito.firms.event.FirmEvent;
+import org.hito.firms.event.FirmEvents;
 import org.hito.firms.event.Guest;
 import org.hito.organisation.enrolment.ListEnrolment;
 import org.hito.organisation.register.ActorKind;
@@ -50,23 +50,23 @@ public class AttendanceMatcher {
     private final OrganisationColumns columns;
     private final RegisterBatch register;
     private final ListEnrolment enrolment;
-    private final Encounters encounters;
+    private final FirmEvents firmEvents;
     private final MessageSource texts;
 
     AttendanceMatcher(
             OrganisationColumns columns,
             RegisterBatch register,
             ListEnrolment enrolment,
-            Encounters encounters,
+            FirmEvents firmEvents,
             MessageSource texts) {
         this.columns = columns;
         this.register = register;
         this.enrolment = enrolment;
-        this.encounters = encounters;
+        this.firmEvents = firmEvents;
         this.texts = texts;
     }
 
-    public AttendanceList preview(Upload upload, Encounter event) {
+    public AttendanceList preview(Upload upload, FirmEvent event) {
         List<ProblemGroup.Occurrence> problems = new ArrayList<>();
         List<AttendanceList.Attendee> firms = match(upload, event, problems).stream()
                 .map(it -> new AttendanceList.Attendee(
@@ -80,7 +80,7 @@ public class AttendanceMatcher {
     }
 
     /** @param problems receives the rows that are left out */
-    List<Match> match(Upload upload, Encounter event, List<ProblemGroup.Occurrence> problems) {
+    List<Match> match(Upload upload, FirmEvent event, List<ProblemGroup.Occurrence> problems) {
         List<Row> rows = rows(upload.mapping().sheet(), problems);
         Map<String, Organisation> byTaxId = new HashMap<>(register.numbered(rows.stream()
                 .flatMap(it -> Stream.ofNullable(it.taxId()))
@@ -89,7 +89,7 @@ public class AttendanceMatcher {
         Map<String, Organisation> byName = register.matching(
                 rows.stream().map(it -> PlainName.of(it.name())).distinct().toList());
         Map<String, Organisation> added = new HashMap<>();
-        Map<UUID, Guest> guests = encounters.guests(event.id()).stream()
+        Map<UUID, Guest> guests = firmEvents.guests(event.id()).stream()
                 .collect(Collectors.toMap(it -> it.firm().id(), it -> it));
         Set<UUID> actors = enrolment.listed(event.initiative());
         Map<UUID, Match> matches = new LinkedHashMap<>();

@@ -12,8 +12,8 @@ import org.hito.command.CommandRoute;
 import org.hito.command.Redirect;
 import org.hito.command.Target;
 import org.hito.firms.attendance.AttendanceList.AttendanceChange;
-import org.hito.firms.event.Encounter;
-import org.hito.firms.event.Encounters;
+import org.hito.firms.event.FirmEvent;
+import org.hito.firms.event.FirmEvents;
 import org.hito.firms.event.ImportedGuests;
 import org.hito.organisation.enrolment.ListEnrolment;
 import org.hito.organisation.correction.ImportedOrganisations;
@@ -42,7 +42,7 @@ public class ConfirmAttendance implements ButtonCommand<Upload, ConfirmAttendanc
 
     private final AttendanceImporter importer;
     private final AttendanceMatcher matcher;
-    private final Encounters encounters;
+    private final FirmEvents firmEvents;
     private final UploadStore uploads;
     private final RegisterBatch register;
     private final ImportedOrganisations organisations;
@@ -53,7 +53,7 @@ public class ConfirmAttendance implements ButtonCommand<Upload, ConfirmAttendanc
     ConfirmAttendance(
             AttendanceImporter importer,
             AttendanceMatcher matcher,
-            Encounters encounters,
+            FirmEvents firmEvents,
             UploadStore uploads,
             RegisterBatch register,
             ImportedOrganisations organisations,
@@ -62,7 +62,7 @@ public class ConfirmAttendance implements ButtonCommand<Upload, ConfirmAttendanc
             ImportBatches batches) {
         this.importer = importer;
         this.matcher = matcher;
-        this.encounters = encounters;
+        this.firmEvents = firmEvents;
         this.uploads = uploads;
         this.register = register;
         this.organisations = organisations;
@@ -78,7 +78,7 @@ public class ConfirmAttendance implements ButtonCommand<Upload, ConfirmAttendanc
 
     @Override
     public ImportedAttendance execute(Upload upload) {
-        Encounter event = encounters.lock(Target.of(upload.scope()));
+        FirmEvent event = firmEvents.lock(Target.of(upload.scope()));
         importer.permission(event).require();
         if (!uploads.delete(upload.id())) {
             throw new NotFound("problem.import-not-found");

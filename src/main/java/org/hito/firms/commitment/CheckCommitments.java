@@ -12,7 +12,7 @@ import org.hito.audit.AuditEntry;
 import org.hito.command.CommandRoute;
 import org.hito.command.Edit;
 import org.hito.command.None;
-import org.hito.firms.commitment.FollowedCommitment.Result;
+import org.hito.firms.commitment.CommitmentWithResult.Result;
 import org.hito.initiative.TeamAccess;
 import org.hito.organisation.register.Commitment;
 import org.hito.platform.CurrentActor;
@@ -39,7 +39,7 @@ import tools.jackson.databind.node.ObjectNode;
         operation = "commitment_tell",
         notice = "commitment.told")
 @CommandForm(title = "commitment.tell", branching = true)
-public class CheckCommitments implements FormCommand<FollowedCommitment, None>, Edit<FollowedCommitment> {
+public class CheckCommitments implements FormCommand<CommitmentWithResult, None>, Edit<CommitmentWithResult> {
 
     private final Commitments commitments;
     private final CommitmentTable table;
@@ -70,12 +70,12 @@ public class CheckCommitments implements FormCommand<FollowedCommitment, None>, 
     }
 
     @Override
-    public Permission permission(FollowedCommitment commitment) {
+    public Permission permission(CommitmentWithResult commitment) {
         return team.permission(commitment.initiative());
     }
 
     @Override
-    public ChangeLog changes(FollowedCommitment commitment) {
+    public ChangeLog changes(CommitmentWithResult commitment) {
         return ChangeLog.ofInitiative(
                         commitment.initiative(),
                         "business.commitment-kept",
@@ -85,30 +85,30 @@ public class CheckCommitments implements FormCommand<FollowedCommitment, None>, 
     }
 
     @Override
-    public FormPrefill prefill(FollowedCommitment commitment) {
+    public FormPrefill prefill(CommitmentWithResult commitment) {
         return rows(List.of(commitment));
     }
 
     @Override
-    public None execute(FollowedCommitment commitment, FormInput input) {
+    public None execute(CommitmentWithResult commitment, FormInput input) {
         CheckCommitmentsForm.Row row =
                 input.validate(CheckCommitmentsForm.class).commitments().get(0);
         if (!unchanged(commitment.result(), row)) {
-            keep(commitment, row);
+            saveResult(commitment, row);
         }
-        checks.told(commitment.initiative());
+        checks.endAnsweredChecks(commitment.initiative());
         return None.NONE;
     }
 
     /** The initial data of the process task. */
-    public FormPrefill asked(UUID ask) {
-        return rows(commitments.asked(ask));
+    public FormPrefill prefillTask(UUID ask) {
+        return rows(commitments.ofCheck(ask));
     }
 
-    private FormPrefill rows(List<FollowedCommitment> all) {
+    private FormPrefill rows(List<CommitmentWithResult> all) {
         ObjectNode data = json.createObjectNode();
         ArrayNode rows = data.putArray("commitments");
-        for (FollowedCommitment it : all) {
+        for (CommitmentWithResult it : all) {
             Commitment made = it.commitment();
             ObjectNode row = rows.addObject()
                     .put("what", made.actor() + ": " + made.description())
@@ -117,13 +117,13 @@ public class CheckCommitments implements FormCommand<FollowedCommitment, None>, 
                 row.put("currency", made.currency());
             }
             if (it.result() != null) {
-                known(row, it.result());
+                fillRow(row, it.result());
             }
         }
         return FormPrefill.of(data);
     }
 
-    private static void known(ObjectNode row, Result it) {
+    private static void fillRow(ObjectNode row, Result it) {
         row.put("kept", it.kept().name());
         if (it.hours() != null) {
             row.put("hours", it.hours());
@@ -150,15 +150,15 @@ public class CheckCommitments implements FormCommand<FollowedCommitment, None>, 
 
     /** Records the task's answers, one row per commitment. */
     @Transactional(propagation = Propagation.MANDATORY)
-    public void told(UUID ask, CheckCommitmentsForm form) {
-        List<FollowedCommitment> asked = commitments.asked(ask);
+    public void recordResults(UUID ask, CheckCommitmentsForm form) {
+        List<CommitmentWithResult> asked = commitments.ofCheck(ask);
         for (int i = 0; i < asked.size(); i++) {
-            keep(asked.get(i), form.commitments().get(i));
+            saveResult(asked.get(i), form.commitments().get(i));
         }
-        checks.settled(ask);
+        checks.close(ask);
     }
 
-    private void keep(FollowedCommitment it, CheckCommitmentsForm.Row told) {
+    private void saveResult(CommitmentWithResult it, CheckCommitmentsForm.Row told) {
         table.add(
                 it.id(),
                 new Result(
@@ -191,12 +191,12 @@ public class CheckCommitments implements FormCommand<FollowedCommitment, None>, 
     private static AuditEntry corrected(AuditEntry entry, Result before, CheckCommitmentsForm.Row told) {
         AuditEntry corrected = entry.with("was", before.kept().standing.name())
                 .with("became", told.kept().standing.name());
-        corrected = sides(corrected, "hours", before.hours(), told.hours());
-        corrected = sides(corrected, "amount", before.amount(), told.amount());
-        return sides(corrected, "words", before.words(), told.words());
+        corrected = withChange(corrected, "hours", before.hours(), told.hours());
+        corrected = withChange(corrected, "amount", before.amount(), told.amount());
+        return withChange(corrected, "words", before.words(), told.words());
     }
 
-    private static AuditEntry sides(AuditEntry entry, String key, @Nullable Object before, @Nullable Object now) {
+    private static AuditEntry withChange(AuditEntry entry, String key, @Nullable Object before, @Nullable Object now) {
         return before == null && now == null ? entry.with(key, null) : entry.changed(key, before, now);
     }
 }

@@ -54,7 +54,7 @@ public class CommitmentChecks {
 
     /** Handles each initiative separately. A second instance finds that the checks already exist. */
     @Scheduled(initialDelayString = "25m", fixedDelayString = "1h")
-    public void ask() {
+    public void startDueChecks() {
         Map<UUID, List<UUID>> due = table.due(calendar.today()).stream()
                 .collect(Collectors.groupingBy(
                         CommitmentTable.Due::initiative,
@@ -73,7 +73,7 @@ public class CommitmentChecks {
 
     private boolean begin(UUID initiative, List<UUID> commitments) {
         UUID ask = UUID.randomUUID();
-        if (!table.ask(ask, initiative, commitments, clock.instant())) {
+        if (!table.addCheck(ask, initiative, commitments, clock.instant())) {
             return false;
         }
         processes.start(PROCESS, ask.toString(), Map.of("initiativeId", initiative.toString()));
@@ -89,14 +89,14 @@ public class CommitmentChecks {
     }
 
     /** Closes a check whose task was completed. */
-    void settled(UUID ask) {
+    void close(UUID ask) {
         table.close(ask, clock.instant());
     }
 
     /** Ends the checks whose commitments all have a result. */
-    void told(UUID initiative) {
+    void endAnsweredChecks(UUID initiative) {
         for (UUID ask : table.open(initiative)) {
-            List<UUID> asked = table.asked(ask);
+            List<UUID> asked = table.commitmentsOfCheck(ask);
             Set<UUID> known = table.results(asked).keySet();
             if (known.containsAll(asked)) {
                 end(ask);

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.hito.firms.commitment.FollowedCommitment.Result;
+import org.hito.firms.commitment.CommitmentWithResult.Result;
 import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -17,12 +17,12 @@ import org.springframework.stereotype.Component;
 @Component
 class CommitmentTable {
 
-    private record Told(UUID commitment, Result result) {}
+    private record ResultRow(UUID commitment, Result result) {}
 
     /** A commitment whose result is due. */
     record Due(UUID commitment, UUID initiative) {}
 
-    private static final Rows<Told> TOLD = Rows.of(Told.class);
+    private static final Rows<ResultRow> TOLD = Rows.of(ResultRow.class);
     private static final Rows<Due> DUE = Rows.of(Due.class);
 
     private final JdbcClient jdbc;
@@ -44,7 +44,7 @@ class CommitmentTable {
                 .query(TOLD)
                 .list()
                 .stream()
-                .collect(Collectors.toMap(Told::commitment, Told::result));
+                .collect(Collectors.toMap(ResultRow::commitment, ResultRow::result));
     }
 
     void add(UUID commitment, Result it) {
@@ -81,7 +81,7 @@ class CommitmentTable {
     }
 
     /** Returns false if another instance has already started a check for one of them. */
-    boolean ask(UUID ask, UUID initiative, List<UUID> commitments, Instant now) {
+    boolean addCheck(UUID ask, UUID initiative, List<UUID> commitments, Instant now) {
         jdbc.sql("INSERT INTO business_commitment_ask (id, initiative, asked_at) VALUES (?, ?, ?)")
                 .params(ask, initiative, Timestamp.from(now))
                 .update();
@@ -114,7 +114,7 @@ class CommitmentTable {
     }
 
     /** Returns the check's commitments in the order of the form's rows. */
-    List<UUID> asked(UUID ask) {
+    List<UUID> commitmentsOfCheck(UUID ask) {
         return jdbc.sql("SELECT commitment FROM business_commitment_asked WHERE ask = ? ORDER BY position")
                 .param(ask)
                 .query(UUID.class)

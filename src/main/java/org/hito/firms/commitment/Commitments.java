@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
-import org.hito.firms.commitment.FollowedCommitment.Result;
+import org.hito.firms.commitment.CommitmentWithResult.Result;
 import org.hito.firms.need.Need;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Initiatives;
@@ -24,7 +24,7 @@ import org.springframework.stereotype.Component;
  * in debt, so it is only for the team and auditors.
  */
 @Component
-public class Commitments implements SubjectLoader<FollowedCommitment> {
+public class Commitments implements SubjectLoader<CommitmentWithResult> {
 
     static final String UNKNOWN = "problem.commitment-not-found";
 
@@ -54,42 +54,42 @@ public class Commitments implements SubjectLoader<FollowedCommitment> {
     }
 
     /** Sorted by the organisation's name. */
-    public List<FollowedCommitment> of(UUID initiative) {
+    public List<CommitmentWithResult> of(UUID initiative) {
         access.visible(initiative);
-        return followed(made.of(initiative).stream().filter(this::isReadable).toList());
+        return withResults(made.of(initiative).stream().filter(this::isReadable).toList());
     }
 
     /** Returns the organisation's commitments that the current user may see. */
-    List<FollowedCommitment> ofOrganisation(UUID organisation) {
-        return followed(made.ofOrganisation(organisation).stream()
+    List<CommitmentWithResult> ofOrganisation(UUID organisation) {
+        return withResults(made.ofOrganisation(organisation).stream()
                 .filter(it -> access.seesMoreThanName(initiatives.get(it.initiative())))
                 .filter(this::isReadable)
                 .toList());
     }
 
     /** Returns all commitments of an organisation, for its own view. */
-    List<FollowedCommitment> allOfOrganisation(UUID organisation) {
-        return followed(made.ofOrganisation(organisation));
+    List<CommitmentWithResult> allOfOrganisation(UUID organisation) {
+        return withResults(made.ofOrganisation(organisation));
     }
 
     /** Users who may not see its initiative get "not found". */
-    public FollowedCommitment get(UUID id) {
+    public CommitmentWithResult get(UUID id) {
         return past.there("actor_commitment", id, () -> known(id));
     }
 
-    private FollowedCommitment known(UUID id) {
+    private CommitmentWithResult known(UUID id) {
         Made found = made.find(id).orElseThrow(() -> new NotFound(UNKNOWN));
         team.mustSee(found.initiative(), UNKNOWN);
         if (!isReadable(found)) {
             throw new NotFound(UNKNOWN);
         }
-        return followed(List.of(found)).get(0);
+        return withResults(List.of(found)).get(0);
     }
 
     /** Returns the commitments of a check, in the order of the form's rows. */
-    List<FollowedCommitment> asked(UUID ask) {
-        return followed(
-                table.asked(ask).stream().map(it -> made.find(it).orElseThrow()).toList());
+    List<CommitmentWithResult> ofCheck(UUID ask) {
+        return withResults(
+                table.commitmentsOfCheck(ask).stream().map(it -> made.find(it).orElseThrow()).toList());
     }
 
     private boolean isReadable(Made it) {
@@ -97,41 +97,41 @@ public class Commitments implements SubjectLoader<FollowedCommitment> {
                 || team.readsConfidential(initiatives.get(it.initiative()));
     }
 
-    private List<FollowedCommitment> followed(List<Made> found) {
+    private List<CommitmentWithResult> withResults(List<Made> found) {
         Map<UUID, Result> results = table.results(found.stream().map(Made::id).toList());
         return found.stream()
-                .map(it -> new FollowedCommitment(
+                .map(it -> new CommitmentWithResult(
                         it.id(),
                         it.initiative(),
                         new Need.Firm(it.organisation(), it.commitment().actor()),
                         it.commitment(),
-                        standing(it, results.get(it.id())),
+                        status(it, results.get(it.id())),
                         results.get(it.id())))
                 .toList();
     }
 
-    private CommitmentStanding standing(Made it, @Nullable Result result) {
+    private CommitmentStatus status(Made it, @Nullable Result result) {
         if (result != null) {
             return result.kept().standing;
         }
         var until = it.commitment().until();
         return until != null && until.isBefore(calendar.today())
-                ? CommitmentStanding.TO_TELL
-                : CommitmentStanding.RUNNING;
+                ? CommitmentStatus.TO_TELL
+                : CommitmentStatus.RUNNING;
     }
 
     @Override
-    public FollowedCommitment find(Target target) {
+    public CommitmentWithResult find(Target target) {
         return get(target.id(UNKNOWN));
     }
 
     @Override
-    public String page(FollowedCommitment commitment) {
+    public String page(CommitmentWithResult commitment) {
         return "/initiatives/" + commitment.initiative() + "/commitments";
     }
 
     @Override
-    public String title(FollowedCommitment commitment) {
+    public String title(CommitmentWithResult commitment) {
         return commitment.by().name();
     }
 }

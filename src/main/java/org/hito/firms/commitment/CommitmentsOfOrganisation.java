@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.firms.commitment.FollowedCommitment.Result;
+import org.hito.firms.commitment.CommitmentWithResult.Result;
 import org.hito.initiative.Initiatives;
 import org.hito.organisation.register.AboutOrganisation;
 import org.hito.organisation.register.Organisation;
@@ -51,11 +51,11 @@ class CommitmentsOfOrganisation implements AboutOrganisation {
 
     /** The organisation's own view omits the team's notes. */
     @Override
-    public Optional<Section> toItself(Organisation organisation) {
+    public Optional<Section> selfServiceSection(Organisation organisation) {
         return section(commitments.allOfOrganisation(organisation.id()), it -> line(it, note(it, false), null));
     }
 
-    private Optional<Section> section(List<FollowedCommitment> all, Function<FollowedCommitment, Line> line) {
+    private Optional<Section> section(List<CommitmentWithResult> all, Function<CommitmentWithResult, Line> line) {
         return all.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Section(
@@ -67,16 +67,16 @@ class CommitmentsOfOrganisation implements AboutOrganisation {
     }
 
     /** Shows how many were kept once any has a result; until then, their number. */
-    private Figure counted(List<FollowedCommitment> all) {
+    private Figure counted(List<CommitmentWithResult> all) {
         long kept = all.stream()
-                .filter(it -> it.standing() == CommitmentStanding.KEPT)
+                .filter(it -> it.standing() == CommitmentStatus.KEPT)
                 .count();
         return all.stream().allMatch(it -> it.result() == null)
                 ? new Figure(String.valueOf(all.size()), text("commitment.number", all.size()))
                 : new Figure(kept + "/" + all.size(), text("commitment.kept.number"));
     }
 
-    private static Line line(FollowedCommitment it, String note, @Nullable String path) {
+    private static Line line(CommitmentWithResult it, String note, @Nullable String path) {
         return new Line(
                 it.commitment().description(),
                 note,
@@ -85,7 +85,7 @@ class CommitmentsOfOrganisation implements AboutOrganisation {
                 it.commitment().until());
     }
 
-    private String note(FollowedCommitment it, boolean words) {
+    private String note(CommitmentWithResult it, boolean words) {
         Stream<String> promised = Stream.of(
                 initiatives.get(it.initiative()).name(),
                 text("CommitmentKind." + it.commitment().kind()),

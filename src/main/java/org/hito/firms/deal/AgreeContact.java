@@ -4,7 +4,7 @@ import java.time.Clock;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.command.CommandRoute;
-import org.hito.firms.event.Encounter;
+import org.hito.firms.event.FirmEvent;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.CommandForm;
@@ -22,44 +22,44 @@ import org.springframework.http.HttpStatus;
         status = HttpStatus.CREATED,
         notice = "encounter.agree.done")
 @CommandForm(title = "encounter.agree")
-public class AgreeContact implements FormCommand<Encounter, AgreedContact> {
+public class AgreeContact implements FormCommand<FirmEvent, AgreedContact> {
 
-    private final EncounterFirms firms;
+    private final DealParties firms;
     private final DealTable table;
-    private final DealTrail trail;
+    private final DealAuditWriter auditLog;
     private final CurrentActor currentActor;
     private final Clock clock;
 
-    AgreeContact(EncounterFirms firms, DealTable table, DealTrail trail, CurrentActor currentActor, Clock clock) {
+    AgreeContact(DealParties firms, DealTable table, DealAuditWriter auditLog, CurrentActor currentActor, Clock clock) {
         this.firms = firms;
         this.table = table;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.currentActor = currentActor;
         this.clock = clock;
     }
 
     @Override
-    public FormPrefill prefill(Encounter it) {
+    public FormPrefill prefill(FirmEvent it) {
         return new FormPrefill(null, Map.of("firms", firms.options(it)));
     }
 
     @Override
-    public Permission permission(Encounter it) {
+    public Permission permission(FirmEvent it) {
         return firms.permission(it);
     }
 
     @Override
-    public AgreedContact execute(Encounter encounter, FormInput input) {
+    public AgreedContact execute(FirmEvent firmEvent, FormInput input) {
         AgreeContactForm form = input.validate(AgreeContactForm.class);
-        input.reject(firms.withItself(encounter.initiative(), form.firm(), "other", form.other()));
+        input.reject(firms.rejectSameParty(firmEvent.initiative(), form.firm(), "other", form.other()));
         AgreedContact made = new AgreedContact(
                 UUID.randomUUID(),
                 firms.firm(form.firm()),
-                firms.party(encounter.initiative(), form.other()),
+                firms.party(firmEvent.initiative(), form.other()),
                 form.agreed().strip(),
                 clock.instant());
-        table.add(encounter.id(), made, currentActor.person());
-        trail.agreed(encounter, made);
+        table.add(firmEvent.id(), made, currentActor.person());
+        auditLog.agreed(firmEvent, made);
         return made;
     }
 }

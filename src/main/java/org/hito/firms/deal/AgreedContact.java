@@ -5,4 +5,4 @@ import java.util.UUID;
 import org.hito.firms.need.Need;
 
 /** An agreement between two parties at a firm event to follow up. */
-public record AgreedContact(UUID id, Need.Firm firm, Party other, String agreed, Instant at) {}
+public record AgreedContact(UUID id, Need.Firm firm, Counterparty other, String agreed, Instant at) {}

@@ -8,10 +8,10 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.command.CommandRoute;
 import org.hito.command.Irreversible;
-import org.hito.firms.event.Encounter;
-import org.hito.firms.event.EncounterChange.About;
-import org.hito.firms.event.EncounterChanges;
-import org.hito.firms.event.Encounters;
+import org.hito.firms.event.FirmEvent;
+import org.hito.firms.event.FirmEventChange.About;
+import org.hito.firms.event.FirmEventChanges;
+import org.hito.firms.event.FirmEvents;
 import org.hito.form.FieldError;
 import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormPrefill;
@@ -31,27 +31,27 @@ public class CorrectContact extends CorrectResult<AgreedContact, CorrectContactF
     private final JsonMapper json;
 
     CorrectContact(
-            Encounters encounters, EncounterChanges changes, EncounterFirms firms, DealTable table, JsonMapper json) {
-        super(About.CONTACT, CorrectContactForm.class, encounters, changes, firms, table);
+            FirmEvents firmEvents, FirmEventChanges changes, DealParties firms, DealTable table, JsonMapper json) {
+        super(About.CONTACT, CorrectContactForm.class, firmEvents, changes, firms, table);
         this.json = json;
     }
 
     @Override
     @Nullable
-    UUID encounterOf(UUID id) {
-        return table.encounterOfContact(id);
+    UUID firmEventOf(UUID id) {
+        return table.firmEventOfContact(id);
     }
 
     @Override
-    AgreedContact find(Encounter encounter, UUID id) {
-        return table.contacts(encounter.id()).stream()
+    AgreedContact find(FirmEvent firmEvent, UUID id) {
+        return table.contacts(firmEvent.id()).stream()
                 .filter(it -> it.id().equals(id))
                 .findFirst()
-                .orElseThrow(Encounters::unknown);
+                .orElseThrow(FirmEvents::notFound);
     }
 
     @Override
-    FormPrefill as(AgreedContact it) {
+    FormPrefill toPrefill(AgreedContact it) {
         return FormPrefill.of(json.createObjectNode()
                 .put("firm", it.firm().id().toString())
                 .put("other", it.other().name())
@@ -59,23 +59,23 @@ public class CorrectContact extends CorrectResult<AgreedContact, CorrectContactF
     }
 
     @Override
-    List<FieldError> wrong(Encounter encounter, AgreedContact before, CorrectContactForm form) {
-        return firms.withItself(
-                encounter.initiative(), requireNonNull(form.firm()), "other", requireNonNull(form.other()));
+    List<FieldError> validate(FirmEvent firmEvent, AgreedContact before, CorrectContactForm form) {
+        return firms.rejectSameParty(
+                firmEvent.initiative(), requireNonNull(form.firm()), "other", requireNonNull(form.other()));
     }
 
     @Override
-    AgreedContact corrected(Encounter encounter, AgreedContact before, CorrectContactForm form) {
+    AgreedContact corrected(FirmEvent firmEvent, AgreedContact before, CorrectContactForm form) {
         return new AgreedContact(
                 before.id(),
                 firms.firm(requireNonNull(form.firm())),
-                firms.party(encounter.initiative(), requireNonNull(form.other())),
+                firms.party(firmEvent.initiative(), requireNonNull(form.other())),
                 requireNonNull(form.agreed()).strip(),
                 before.at());
     }
 
     @Override
-    void keep(AgreedContact now) {
+    void save(AgreedContact now) {
         table.correct(now);
     }
 
@@ -91,7 +91,7 @@ public class CorrectContact extends CorrectResult<AgreedContact, CorrectContactF
 
     @Override
     Map<String, @Nullable Object> terms(AgreedContact it) {
-        return DealTrail.terms(it);
+        return DealAuditWriter.terms(it);
     }
 
     @Override

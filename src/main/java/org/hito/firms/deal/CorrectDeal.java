@@ -8,10 +8,10 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.command.CommandRoute;
 import org.hito.command.Irreversible;
-import org.hito.firms.event.Encounter;
-import org.hito.firms.event.EncounterChange.About;
-import org.hito.firms.event.EncounterChanges;
-import org.hito.firms.event.Encounters;
+import org.hito.firms.event.FirmEvent;
+import org.hito.firms.event.FirmEventChange.About;
+import org.hito.firms.event.FirmEventChanges;
+import org.hito.firms.event.FirmEvents;
 import org.hito.form.FieldError;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.CommandForm;
@@ -32,26 +32,26 @@ import tools.jackson.databind.node.ObjectNode;
 public class CorrectDeal extends CorrectResult<Deal, CorrectDealForm> {
     private static final Map<String, String> BY_FIRM = Map.of("buyer", "=true", "what", "=true");
 
-    CorrectDeal(Encounters encounters, EncounterChanges changes, EncounterFirms firms, DealTable table) {
-        super(About.DEAL, CorrectDealForm.class, encounters, changes, firms, table);
+    CorrectDeal(FirmEvents firmEvents, FirmEventChanges changes, DealParties firms, DealTable table) {
+        super(About.DEAL, CorrectDealForm.class, firmEvents, changes, firms, table);
     }
 
     @Override
     @Nullable
-    UUID encounterOf(UUID id) {
-        return table.encounterOfDeal(id);
+    UUID firmEventOf(UUID id) {
+        return table.firmEventOfDeal(id);
     }
 
     @Override
-    Deal find(Encounter encounter, UUID id) {
-        return table.of(encounter.id()).stream()
+    Deal find(FirmEvent firmEvent, UUID id) {
+        return table.of(firmEvent.id()).stream()
                 .filter(it -> it.id().equals(id))
                 .findFirst()
-                .orElseThrow(Encounters::unknown);
+                .orElseThrow(FirmEvents::notFound);
     }
 
     @Override
-    FormPrefill as(Deal it) {
+    FormPrefill toPrefill(Deal it) {
         return new FormPrefill(formData(it), Map.of(), it.byFirm() ? BY_FIRM : Map.of());
     }
 
@@ -67,28 +67,28 @@ public class CorrectDeal extends CorrectResult<Deal, CorrectDealForm> {
     }
 
     @Override
-    List<FieldError> between(Encounter encounter, Answers answers) {
-        return answers.notBefore("day", encounter.firstDay());
+    List<FieldError> crossFieldErrors(FirmEvent firmEvent, Answers answers) {
+        return answers.notBefore("day", firmEvent.firstDay());
     }
 
     @Override
-    List<FieldError> wrong(Encounter encounter, Deal before, CorrectDealForm form) {
+    List<FieldError> validate(FirmEvent firmEvent, Deal before, CorrectDealForm form) {
         return before.byFirm()
                 ? List.of()
-                : firms.withItself(
-                        encounter.initiative(), requireNonNull(form.seller()), "buyer", requireNonNull(form.buyer()));
+                : firms.rejectSameParty(
+                        firmEvent.initiative(), requireNonNull(form.seller()), "buyer", requireNonNull(form.buyer()));
     }
 
     @Override
-    Deal corrected(Encounter encounter, Deal before, CorrectDealForm form) {
+    Deal corrected(FirmEvent firmEvent, Deal before, CorrectDealForm form) {
         return new Deal(
                 before.id(),
-                encounter.initiative(),
+                firmEvent.initiative(),
                 DealChannel.EVENT,
-                encounter.id(),
-                encounter.name(),
+                firmEvent.id(),
+                firmEvent.name(),
                 firms.firm(requireNonNull(form.seller())),
-                form.buyer() == null ? null : firms.party(encounter.initiative(), form.buyer()),
+                form.buyer() == null ? null : firms.party(firmEvent.initiative(), form.buyer()),
                 form.what() == null ? null : form.what().strip(),
                 requireNonNull(form.amount()),
                 requireNonNull(form.currency()),
@@ -98,7 +98,7 @@ public class CorrectDeal extends CorrectResult<Deal, CorrectDealForm> {
     }
 
     @Override
-    void keep(Deal now) {
+    void save(Deal now) {
         table.correct(now);
     }
 
@@ -114,7 +114,7 @@ public class CorrectDeal extends CorrectResult<Deal, CorrectDealForm> {
 
     @Override
     Map<String, @Nullable Object> terms(Deal it) {
-        return DealTrail.terms(it);
+        return DealAuditWriter.terms(it);
     }
 
     @Override

@@ -9,7 +9,7 @@ import org.hito.command.Edit;
 import org.hito.command.Irreversible;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
-import org.hito.firms.event.Encounters;
+import org.hito.firms.event.FirmEvents;
 import org.hito.form.FormOption;
 import org.hito.initiative.TeamAccess;
 import org.hito.organisation.enrolment.Participation;
@@ -35,32 +35,32 @@ public class CorrectDirectDeal implements FormCommand<Deal, Deal>, SubjectLoader
 
     private static final String NOT_FOUND = "problem.direct-deal-not-found";
 
-    private final EncounterFirms firms;
+    private final DealParties firms;
     private final DealTable table;
-    private final DealTrail trail;
+    private final DealAuditWriter auditLog;
     private final TeamAccess team;
     private final Participation participation;
-    private final Encounters encounters;
+    private final FirmEvents firmEvents;
 
     CorrectDirectDeal(
-            EncounterFirms firms,
+            DealParties firms,
             DealTable table,
-            DealTrail trail,
+            DealAuditWriter auditLog,
             TeamAccess team,
             Participation participation,
-            Encounters encounters) {
+            FirmEvents firmEvents) {
         this.firms = firms;
         this.table = table;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.team = team;
         this.participation = participation;
-        this.encounters = encounters;
+        this.firmEvents = firmEvents;
     }
 
     @Override
     public Deal find(Target target) {
         return table.direct(target.id(NOT_FOUND))
-                .filter(it -> encounters.sees(it.initiative()))
+                .filter(it -> firmEvents.sees(it.initiative()))
                 .orElseThrow(() -> new NotFound(NOT_FOUND));
     }
 
@@ -87,7 +87,7 @@ public class CorrectDirectDeal implements FormCommand<Deal, Deal>, SubjectLoader
 
     @Override
     public ChangeLog changes(Deal deal) {
-        return ChangeLog.ofInitiative(deal.initiative(), DealTrail.DIRECT_CORRECTED)
+        return ChangeLog.ofInitiative(deal.initiative(), DealAuditWriter.DIRECT_CORRECTED)
                 .about(deal.id());
     }
 
@@ -109,13 +109,13 @@ public class CorrectDirectDeal implements FormCommand<Deal, Deal>, SubjectLoader
         DirectDealForm form = input.validate(DirectDealForm.class);
         if (form.action() == CorrectResult.Action.REMOVE) {
             table.removeDeal(before.id());
-            trail.direct(DealTrail.DIRECT_REMOVED, before, form.grounds());
+            auditLog.direct(DealAuditWriter.DIRECT_REMOVED, before, form.grounds());
             return before;
         }
         input.reject(form.errors(before.initiative(), firms));
         Deal deal = form.toDeal(before.id(), before.initiative(), before.at(), firms);
         table.correct(deal);
-        trail.direct(DealTrail.DIRECT_CORRECTED, deal, form.grounds());
+        auditLog.direct(DealAuditWriter.DIRECT_CORRECTED, deal, form.grounds());
         return deal;
     }
 }

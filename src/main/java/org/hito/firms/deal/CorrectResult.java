@@ -8,11 +8,11 @@ import org.hito.audit.ChangeLog;
 import org.hito.command.Edit;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
-import org.hito.firms.event.Encounter;
-import org.hito.firms.event.EncounterChange;
-import org.hito.firms.event.EncounterChange.About;
-import org.hito.firms.event.EncounterChanges;
-import org.hito.firms.event.Encounters;
+import org.hito.firms.event.FirmEvent;
+import org.hito.firms.event.FirmEventChange;
+import org.hito.firms.event.FirmEventChange.About;
+import org.hito.firms.event.FirmEventChanges;
+import org.hito.firms.event.FirmEvents;
 import org.hito.form.FieldError;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.Answers;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param <F> its form
  */
 public abstract class CorrectResult<T, F extends CorrectResult.Correction>
-        implements FormCommand<CorrectResult.Recorded<T>, EncounterChange>,
+        implements FormCommand<CorrectResult.Recorded<T>, FirmEventChange>,
                 SubjectLoader<CorrectResult.Recorded<T>>,
                 Edit<CorrectResult.Recorded<T>> {
     /** The action to take and its reason. */
@@ -44,23 +44,23 @@ public abstract class CorrectResult<T, F extends CorrectResult.Correction>
     }
 
     /** A result and the firm event that it belongs to. */
-    public record Recorded<T>(Encounter encounter, UUID id, T result) {}
+    public record Recorded<T>(FirmEvent encounter, UUID id, T result) {}
 
     private final About about;
     private final Class<F> type;
-    private final Encounters encounters;
-    private final EncounterChanges changes;
-    final EncounterFirms firms;
+    private final FirmEvents firmEvents;
+    private final FirmEventChanges changes;
+    final DealParties firms;
     final DealTable table;
 
     CorrectResult(
             About about,
             Class<F> type,
-            Encounters encounters,
-            EncounterChanges changes,
-            EncounterFirms firms,
+            FirmEvents firmEvents,
+            FirmEventChanges changes,
+            DealParties firms,
             DealTable table) {
-        this.encounters = encounters;
+        this.firmEvents = firmEvents;
         this.about = about;
         this.type = type;
         this.changes = changes;
@@ -71,17 +71,17 @@ public abstract class CorrectResult<T, F extends CorrectResult.Correction>
     @Override
     public Recorded<T> find(Target target) {
         UUID id = target.id("problem.encounter-not-found");
-        UUID encounterId = encounterOf(id);
+        UUID encounterId = firmEventOf(id);
         if (encounterId == null) {
-            throw Encounters.unknown();
+            throw FirmEvents.notFound();
         }
-        Encounter encounter = encounters.get(encounterId);
+        FirmEvent encounter = firmEvents.get(encounterId);
         return new Recorded<>(encounter, id, find(encounter, id));
     }
 
     @Override
     public String page(Recorded<T> recorded) {
-        return encounters.page(recorded.encounter());
+        return firmEvents.page(recorded.encounter());
     }
 
     @Override
@@ -103,16 +103,16 @@ public abstract class CorrectResult<T, F extends CorrectResult.Correction>
 
     @Override
     public FormPrefill prefill(Recorded<T> recorded) {
-        FormPrefill current = as(recorded.result());
+        FormPrefill current = toPrefill(recorded.result());
         return new FormPrefill(current.data(), Map.of("firms", firms.options(recorded.encounter())), current.hidden());
     }
 
     @Override
-    public EncounterChange execute(Recorded<T> recorded, FormInput input) {
-        Encounter encounter = recorded.encounter();
+    public FirmEventChange execute(Recorded<T> recorded, FormInput input) {
+        FirmEvent encounter = recorded.encounter();
         UUID id = recorded.id();
         T before = recorded.result();
-        F form = input.validate(type, answers -> between(encounter, answers));
+        F form = input.validate(type, answers -> crossFieldErrors(encounter, answers));
         if (form.action() == Action.REMOVE) {
             remove(id);
             return changes.keep(
@@ -124,35 +124,35 @@ public abstract class CorrectResult<T, F extends CorrectResult.Correction>
                     Map.of(kind(), id.toString()),
                     form.grounds());
         }
-        input.reject(wrong(encounter, before, form));
+        input.reject(validate(encounter, before, form));
         T now = corrected(encounter, before, form);
-        keep(now);
+        save(now);
         Map<String, @Nullable Object> told = new LinkedHashMap<>();
         told.put(kind(), id.toString());
-        told.put(DealTrail.TERMS, terms(now));
+        told.put(DealAuditWriter.TERMS, terms(now));
         return changes.keep(encounter, about, name(now), answers(before), answers(now), told, form.grounds());
     }
 
     private String kind() {
-        return about == About.DEAL ? DealTrail.DEAL : DealTrail.CONTACT;
+        return about == About.DEAL ? DealAuditWriter.DEAL : DealAuditWriter.CONTACT;
     }
 
-    abstract @Nullable UUID encounterOf(UUID id);
+    abstract @Nullable UUID firmEventOf(UUID id);
 
-    abstract T find(Encounter encounter, UUID id);
+    abstract T find(FirmEvent encounter, UUID id);
 
     /** The current values as form data. */
-    abstract FormPrefill as(T it);
+    abstract FormPrefill toPrefill(T it);
 
-    List<FieldError> between(Encounter encounter, Answers answers) {
+    List<FieldError> crossFieldErrors(FirmEvent encounter, Answers answers) {
         return List.of();
     }
 
-    abstract List<FieldError> wrong(Encounter encounter, T before, F form);
+    abstract List<FieldError> validate(FirmEvent encounter, T before, F form);
 
-    abstract T corrected(Encounter encounter, T before, F form);
+    abstract T corrected(FirmEvent encounter, T before, F form);
 
-    abstract void keep(T now);
+    abstract void save(T now);
 
     abstract void remove(UUID id);
 

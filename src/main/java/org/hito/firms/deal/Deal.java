@@ -24,7 +24,7 @@ public record Deal(
         @Nullable UUID encounter,
         @Nullable String encounterName,
         Need.Firm seller,
-        @Nullable Party buyer,
+        @Nullable Counterparty buyer,
         @Nullable String what,
         BigDecimal amount,
         String currency,

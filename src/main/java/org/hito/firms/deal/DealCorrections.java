@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import org.hito.firms.event.Encounter;
-import org.hito.firms.event.Encounters;
+import org.hito.firms.event.FirmEvent;
+import org.hito.firms.event.FirmEvents;
 import org.hito.form.FieldError;
 import org.hito.organisation.enrolment.Participation;
 import org.hito.platform.Ids;
@@ -23,19 +23,19 @@ class DealCorrections {
     private static final String ALWAYS = "=true";
     private static final String BUYER = "buyer";
 
-    private final Encounters encounters;
-    private final EncounterFirms firms;
+    private final FirmEvents firmEvents;
+    private final DealParties firms;
     private final Participation participation;
 
-    DealCorrections(Encounters encounters, EncounterFirms firms, Participation participation) {
-        this.encounters = encounters;
+    DealCorrections(FirmEvents firmEvents, DealParties firms, Participation participation) {
+        this.firmEvents = firmEvents;
         this.firms = firms;
         this.participation = participation;
     }
 
     /** A sale at an event has no channel. One that the firm reported itself has no buyer and no description either. */
     FormPrefill options(StoredRow deal) {
-        Optional<Encounter> event = event(deal);
+        Optional<FirmEvent> event = event(deal);
         if (event.isEmpty()) {
             return new FormPrefill(null, Map.of("firms", participation.options(deal.initiative())));
         }
@@ -49,7 +49,7 @@ class DealCorrections {
         List<FieldError> errors = new ArrayList<>();
         event(deal).ifPresent(it -> errors.addAll(answers.notBefore("day", it.firstDay())));
         String seller = answers.text("seller").orElse(deal.text("seller"));
-        answers.text(BUYER).ifPresent(it -> errors.addAll(firms.withItself(deal.initiative(), seller, BUYER, it)));
+        answers.text(BUYER).ifPresent(it -> errors.addAll(firms.rejectSameParty(deal.initiative(), seller, BUYER, it)));
         return errors;
     }
 
@@ -57,12 +57,12 @@ class DealCorrections {
     void resolveBuyer(StoredRow deal, ObjectNode columns) {
         String name = columns.path("buyer_name").asString("");
         if (!name.isEmpty() && !name.equals(deal.text("buyer_name"))) {
-            Party buyer = firms.party(deal.initiative(), name);
+            Counterparty buyer = firms.party(deal.initiative(), name);
             columns.put(BUYER, Objects.toString(buyer.id(), null)).put("buyer_name", buyer.name());
         }
     }
 
-    private Optional<Encounter> event(StoredRow deal) {
-        return Ids.find(deal.text("encounter")).map(encounters::known);
+    private Optional<FirmEvent> event(StoredRow deal) {
+        return Ids.find(deal.text("encounter")).map(firmEvents::known);
     }
 }

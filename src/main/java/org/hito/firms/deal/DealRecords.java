@@ -52,13 +52,13 @@ class DealRecords implements RecordDeclaration {
                                 "business.deal-recorded",
                                 "business.deal-removed",
                                 "business.sales-told")
-                        .events(DealTrail.DIRECT_RECORDED, DealTrail.DIRECT_CORRECTED, DealTrail.DIRECT_REMOVED)
-                        .amendable(DealTrail.DEAL, "business.sale-corrected", "business.sale-annulled")
+                        .events(DealAuditWriter.DIRECT_RECORDED, DealAuditWriter.DIRECT_CORRECTED, DealAuditWriter.DIRECT_REMOVED)
+                        .amendable(DealAuditWriter.DEAL, "business.sale-corrected", "business.sale-annulled")
                         .keepsOrganisation("seller", "buyer")
                         .address("/deals/{id}")
                         .titledBy("coalesce((SELECT name FROM encounter WHERE id = it.encounter), it.what)")
                         .listedOn(LIST)
-                        .shownOn(PageContent.initiative(LIST, DealTrail.DEAL))
+                        .shownOn(PageContent.initiative(LIST, DealAuditWriter.DEAL))
                         .searchable(Searchable.of("deal", WITH_ENCOUNTER, "it.what", PAGE)
                                 .matching("it.what || ' ' || it.buyer_name")
                                 .inInitiative(INITIATIVE)
@@ -79,7 +79,7 @@ class DealRecords implements RecordDeclaration {
     static RowCorrections dealRegister(Registers registers, TeamAccess team, DealCorrections corrections) {
         String initiative = "coalesce(it.initiative, (SELECT initiative FROM encounter WHERE id = it.encounter))";
         return registers
-                .corrections(DealTrail.DEAL)
+                .corrections(DealAuditWriter.DEAL)
                 .ownedBy(initiative)
                 .titledBy("concat_ws(' · ', (SELECT name FROM organisation_view WHERE id = it.seller), it.what)")
                 .listedOn("/initiatives/{" + initiative + "}/deals")
@@ -116,8 +116,8 @@ class DealRecords implements RecordDeclaration {
     private List<Comparison> comparisons() {
         return List.of(
                 directDeals(),
-                came(
-                                DealTrail.DEAL,
+                resultComparison(
+                                DealAuditWriter.DEAL,
                                 Set.of(
                                         "business.deal-recorded",
                                         "business.sales-told",
@@ -126,20 +126,20 @@ class DealRecords implements RecordDeclaration {
                                 DEAL_TERMS + ") AS \"terms:json\" FROM encounter_deal t")
                         .alwaysEntered(),
                 // entries from earlier versions do not identify the contact
-                came(
-                        DealTrail.CONTACT,
+                resultComparison(
+                        DealAuditWriter.CONTACT,
                         Set.of("business.contact-agreed", "business.contact-corrected", "business.contact-removed"),
                         """
                         'firm', t.firm, 'other', t.other, 'otherName', t.other_name, 'agreed', t.agreed) AS "terms:json" FROM encounter_contact t
                         """));
     }
 
-    private Comparison came(String kind, Set<String> events, String terms) {
+    private Comparison resultComparison(String kind, Set<String> events, String terms) {
         return new Comparison(
                         kind,
                         events,
                         List.of(ENCOUNTER, kind),
-                        List.of(DealTrail.TERMS),
+                        List.of(DealAuditWriter.TERMS),
                         Match.LAST,
                         rows.of(
                                 "/encounters/{id}",
@@ -147,7 +147,7 @@ class DealRecords implements RecordDeclaration {
                                 "SELECT t.id AS " + kind + ", t.encounter, e.initiative, jsonb_build_object(" + terms
                                         + " JOIN encounter e ON e.id = t.encounter"),
                         DealRecords::loggedTerms)
-                .since(DealTrail.TERMS);
+                .since(DealAuditWriter.TERMS);
     }
 
     private Comparison directDeals() {
@@ -158,14 +158,14 @@ class DealRecords implements RecordDeclaration {
                 """
                         .formatted(DEAL_TERMS);
         return new Comparison(
-                        DealTrail.DEAL,
-                        Set.of(DealTrail.DIRECT_RECORDED, DealTrail.DIRECT_CORRECTED, DealTrail.DIRECT_REMOVED),
-                        List.of(DealTrail.DEAL),
-                        List.of(DealTrail.TERMS),
+                        DealAuditWriter.DEAL,
+                        Set.of(DealAuditWriter.DIRECT_RECORDED, DealAuditWriter.DIRECT_CORRECTED, DealAuditWriter.DIRECT_REMOVED),
+                        List.of(DealAuditWriter.DEAL),
+                        List.of(DealAuditWriter.TERMS),
                         Match.LAST,
                         rows.of(LIST, "initiative", query),
                         DealRecords::loggedTerms)
-                .since(DealTrail.TERMS)
+                .since(DealAuditWriter.TERMS)
                 .alwaysEntered();
     }
 

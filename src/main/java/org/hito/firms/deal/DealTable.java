@@ -109,7 +109,7 @@ class DealTable {
 
     /** @param question the follow-up question that the firm answered with this deal, or null */
     void add(Deal it, @Nullable UUID question, @Nullable UUID person) {
-        Party buyer = it.buyer();
+        Counterparty buyer = it.buyer();
         jdbc.sql(
                         """
                         INSERT INTO encounter_deal (id, encounter, initiative, channel, seller, buyer, buyer_name, what, amount, currency, day, question, person, at)
@@ -150,7 +150,7 @@ class DealTable {
     }
 
     void correct(Deal it) {
-        Party buyer = it.buyer();
+        Counterparty buyer = it.buyer();
         jdbc.sql(
                         """
                         UPDATE encounter_deal SET seller = ?, buyer = ?, buyer_name = ?, what = ?, amount = ?, currency = ?, day = ?, channel = ?
@@ -192,24 +192,24 @@ class DealTable {
 
     /** Returns null if there is none. */
     @Nullable
-    UUID encounterOfDeal(UUID id) {
-        return encounter("SELECT encounter FROM encounter_deal WHERE id = ? AND encounter IS NOT NULL", id);
+    UUID firmEventOfDeal(UUID id) {
+        return firmEvent("SELECT encounter FROM encounter_deal WHERE id = ? AND encounter IS NOT NULL", id);
     }
 
     /** Returns null if there is none. */
     @Nullable
-    UUID encounterOfContact(UUID id) {
-        return encounter("SELECT encounter FROM encounter_contact WHERE id = ?", id);
+    UUID firmEventOfContact(UUID id) {
+        return firmEvent("SELECT encounter FROM encounter_contact WHERE id = ?", id);
     }
 
-    private @Nullable UUID encounter(String sql, UUID id) {
+    private @Nullable UUID firmEvent(String sql, UUID id) {
         return ReadOnce.read(
-                        new EncounterOf(sql, id),
+                        new FirmEventOf(sql, id),
                         () -> jdbc.sql(sql).param(id).query(UUID.class).optional())
                 .orElse(null);
     }
 
-    private record EncounterOf(String sql, UUID id) {}
+    private record FirmEventOf(String sql, UUID id) {}
 
     void opinion(UUID question, Contentment content, Instant at) {
         jdbc.sql("INSERT INTO encounter_opinion (question, content, at) VALUES (?, ?, ?) ON CONFLICT DO NOTHING")

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.hito.firms.event.Encounters;
+import org.hito.firms.event.FirmEvents;
 import org.hito.initiative.InitiativeAccess;
 import org.springframework.stereotype.Component;
 
@@ -15,18 +15,18 @@ import org.springframework.stereotype.Component;
 public class Deals {
 
     private final DealTable table;
-    private final Encounters encounters;
+    private final FirmEvents firmEvents;
     private final InitiativeAccess access;
 
-    Deals(DealTable table, Encounters encounters, InitiativeAccess access) {
+    Deals(DealTable table, FirmEvents firmEvents, InitiativeAccess access) {
         this.table = table;
-        this.encounters = encounters;
+        this.firmEvents = firmEvents;
         this.access = access;
     }
 
     /** Newest first. */
     public List<Deal> of(UUID encounter) {
-        return table.of(encounters.get(encounter).id());
+        return table.of(firmEvents.get(encounter).id());
     }
 
     /** With and without an event, newest first. */
@@ -42,13 +42,13 @@ public class Deals {
 
     /** In the order in which they were recorded. */
     public List<AgreedContact> contacts(UUID encounter) {
-        return table.contacts(encounters.get(encounter).id());
+        return table.contacts(firmEvents.get(encounter).id());
     }
 
     /** Returns a firm's sales in the initiatives whose work the current user may see. */
     public List<Deal> ofSeller(UUID firm) {
         return allOfSeller(firm).stream()
-                .filter(it -> encounters.sees(it.initiative()))
+                .filter(it -> firmEvents.sees(it.initiative()))
                 .toList();
     }
 

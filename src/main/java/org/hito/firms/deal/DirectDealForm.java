@@ -25,7 +25,7 @@ record DirectDealForm(
         @Nullable LocalDate day,
         @Nullable String grounds) {
 
-    Deal toDeal(UUID id, UUID initiative, Instant at, EncounterFirms firms) {
+    Deal toDeal(UUID id, UUID initiative, Instant at, DealParties firms) {
         return new Deal(
                 id,
                 initiative,
@@ -42,7 +42,7 @@ record DirectDealForm(
                 at);
     }
 
-    List<FieldError> errors(UUID initiative, EncounterFirms firms) {
-        return firms.withItself(initiative, requireNonNull(seller), "buyer", requireNonNull(buyer));
+    List<FieldError> errors(UUID initiative, DealParties firms) {
+        return firms.rejectSameParty(initiative, requireNonNull(seller), "buyer", requireNonNull(buyer));
     }
 }

@@ -4,7 +4,7 @@ import java.time.Clock;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.command.CommandRoute;
-import org.hito.firms.event.Encounter;
+import org.hito.firms.event.FirmEvent;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.Permission;
@@ -25,27 +25,27 @@ import tools.jackson.databind.node.ObjectNode;
         status = HttpStatus.CREATED,
         notice = "encounter.sell.done")
 @CommandForm(title = "encounter.sell")
-public class RecordDeal implements FormCommand<Encounter, EncounterDeal> {
+public class RecordDeal implements FormCommand<FirmEvent, FirmEventDeal> {
 
-    private final EncounterFirms firms;
+    private final DealParties firms;
     private final DealTable table;
-    private final DealTrail trail;
+    private final DealAuditWriter auditLog;
     private final CurrentActor currentActor;
     private final CommunityCalendar calendar;
     private final JsonMapper json;
     private final Clock clock;
 
     RecordDeal(
-            EncounterFirms firms,
+            DealParties firms,
             DealTable table,
-            DealTrail trail,
+            DealAuditWriter auditLog,
             CurrentActor currentActor,
             CommunityCalendar calendar,
             JsonMapper json,
             Clock clock) {
         this.firms = firms;
         this.table = table;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.currentActor = currentActor;
         this.calendar = calendar;
         this.json = json;
@@ -53,29 +53,29 @@ public class RecordDeal implements FormCommand<Encounter, EncounterDeal> {
     }
 
     @Override
-    public FormPrefill prefill(Encounter it) {
+    public FormPrefill prefill(FirmEvent it) {
         ObjectNode data = json.createObjectNode().put("day", calendar.today().toString());
         return new FormPrefill(data, Map.of("firms", firms.options(it)));
     }
 
     @Override
-    public Permission permission(Encounter it) {
+    public Permission permission(FirmEvent it) {
         return firms.permission(it);
     }
 
     @Override
-    public EncounterDeal execute(Encounter encounter, FormInput input) {
+    public FirmEventDeal execute(FirmEvent firmEvent, FormInput input) {
         RecordDealForm form =
-                input.validate(RecordDealForm.class, answers -> answers.notBefore("day", encounter.firstDay()));
-        input.reject(firms.withItself(encounter.initiative(), form.seller(), "buyer", form.buyer()));
+                input.validate(RecordDealForm.class, answers -> answers.notBefore("day", firmEvent.firstDay()));
+        input.reject(firms.rejectSameParty(firmEvent.initiative(), form.seller(), "buyer", form.buyer()));
         Deal made = new Deal(
                 UUID.randomUUID(),
-                encounter.initiative(),
+                firmEvent.initiative(),
                 DealChannel.EVENT,
-                encounter.id(),
-                encounter.name(),
+                firmEvent.id(),
+                firmEvent.name(),
                 firms.firm(form.seller()),
-                firms.party(encounter.initiative(), form.buyer()),
+                firms.party(firmEvent.initiative(), form.buyer()),
                 form.what().strip(),
                 form.amount(),
                 form.currency(),
@@ -83,7 +83,7 @@ public class RecordDeal implements FormCommand<Encounter, EncounterDeal> {
                 false,
                 clock.instant());
         table.add(made, null, currentActor.person());
-        trail.sold(encounter, made);
-        return EncounterDeal.of(made);
+        auditLog.sold(firmEvent, made);
+        return FirmEventDeal.of(made);
     }
 }

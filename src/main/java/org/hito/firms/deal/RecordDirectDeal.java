@@ -29,9 +29,9 @@ import tools.jackson.databind.node.JsonNodeFactory;
 @CommandForm(title = "encounter.sell")
 public class RecordDirectDeal implements FormCommand<Initiative, Deal> {
 
-    private final EncounterFirms firms;
+    private final DealParties firms;
     private final DealTable table;
-    private final DealTrail trail;
+    private final DealAuditWriter auditLog;
     private final TeamAccess team;
     private final Participation participation;
     private final CurrentActor actor;
@@ -39,9 +39,9 @@ public class RecordDirectDeal implements FormCommand<Initiative, Deal> {
     private final Clock clock;
 
     RecordDirectDeal(
-            EncounterFirms firms,
+            DealParties firms,
             DealTable table,
-            DealTrail trail,
+            DealAuditWriter auditLog,
             TeamAccess team,
             Participation participation,
             CurrentActor actor,
@@ -49,7 +49,7 @@ public class RecordDirectDeal implements FormCommand<Initiative, Deal> {
             Clock clock) {
         this.firms = firms;
         this.table = table;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.team = team;
         this.participation = participation;
         this.actor = actor;
@@ -77,7 +77,7 @@ public class RecordDirectDeal implements FormCommand<Initiative, Deal> {
         input.reject(form.errors(initiative.id(), firms));
         Deal deal = form.toDeal(UUID.randomUUID(), initiative.id(), clock.instant(), firms);
         table.add(deal, null, actor.person());
-        trail.direct(DealTrail.DIRECT_RECORDED, deal, null);
+        auditLog.direct(DealAuditWriter.DIRECT_RECORDED, deal, null);
         return deal;
     }
 }

@@ -27,13 +27,13 @@ public record Guest(
         boolean unannounced) {
 
     @JsonProperty
-    public GuestStanding standing() {
+    public GuestStatus standing() {
         if (came != null) {
-            return came ? GuestStanding.CAME : GuestStanding.STAYED_AWAY;
+            return came ? GuestStatus.CAME : GuestStatus.STAYED_AWAY;
         }
         return answer == null
-                ? GuestStanding.INVITED
-                : answer == GuestAnswer.YES ? GuestStanding.COMING : GuestStanding.NOT_COMING;
+                ? GuestStatus.INVITED
+                : answer == GuestAnswer.YES ? GuestStatus.COMING : GuestStatus.NOT_COMING;
     }
 
     public boolean wasThere() {

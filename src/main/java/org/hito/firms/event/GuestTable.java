@@ -83,7 +83,7 @@ class GuestTable {
                         .formatted(SELECT, FIRM, ORDER);
         return jdbc.sql(sql)
                 .param("firm", firm)
-                .param("off", EncounterStatus.CALLED_OFF.name())
+                .param("off", FirmEventStatus.CALLED_OFF.name())
                 .query((row, n) -> new Attendance(
                         row.getObject("encounter", UUID.class),
                         row.getObject("initiative", UUID.class),
@@ -128,7 +128,7 @@ class GuestTable {
     }
 
     /** Adds a firm that came without an invitation. */
-    void unannounced(UUID encounter, UUID firm) {
+    void addUnannounced(UUID encounter, UUID firm) {
         jdbc.sql(
                         """
                         INSERT INTO encounter_guest (encounter, firm, unannounced) VALUES (?, ?, true) ON CONFLICT DO NOTHING
@@ -138,7 +138,7 @@ class GuestTable {
     }
 
     /** If the event had a check-in, marks all unmarked guests as absent. A phone that syncs later can still override this. */
-    void notSeen(UUID encounter) {
+    void markRestAbsent(UUID encounter) {
         jdbc.sql(
                         """
                         UPDATE encounter_guest g SET came = false WHERE encounter = ? AND came IS NULL

@@ -39,18 +39,18 @@ public class ImportedGuests implements ImportReversal {
     private final JdbcClient jdbc;
     private final JsonMapper json;
     private final GuestTable guests;
-    private final EncounterTrail trail;
+    private final FirmEventAuditWriter auditLog;
 
-    ImportedGuests(JdbcClient jdbc, JsonMapper json, GuestTable guests, EncounterTrail trail) {
+    ImportedGuests(JdbcClient jdbc, JsonMapper json, GuestTable guests, FirmEventAuditWriter auditLog) {
         this.jdbc = jdbc;
         this.json = json;
         this.guests = guests;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     /** The caller has checked the permission and locked the event. */
     @Transactional(propagation = Propagation.MANDATORY)
-    public List<ImportItem> checkIn(Encounter event, List<UUID> firms) {
+    public List<ImportItem> checkIn(FirmEvent event, List<UUID> firms) {
         UUID[] ids = firms.toArray(UUID[]::new);
         List<ImportItem> items = new ArrayList<>(jdbc.sql(
                         """
@@ -76,7 +76,7 @@ public class ImportedGuests implements ImportReversal {
                 .param(firms.stream().filter(it -> !listed.contains(it)).toArray(UUID[]::new))
                 .query((row, n) -> ImportItem.created(type(), row.getObject(1, UUID.class)))
                 .list());
-        trail.seen(event, firms.size());
+        auditLog.checkedIn(event, firms.size());
         return items;
     }
 

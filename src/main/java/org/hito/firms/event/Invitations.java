@@ -10,10 +10,10 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.firms.event.EncounterChange.About;
+import org.hito.firms.event.FirmEventChange.About;
 import org.hito.firms.need.Need;
-import org.hito.firms.question.Asked;
-import org.hito.firms.question.FirmAsk;
+import org.hito.firms.question.FirmQuestionKind;
+import org.hito.firms.question.FirmQuestionType;
 import org.hito.firms.question.FirmQuestion;
 import org.hito.firms.question.FirmReply;
 import org.hito.platform.CommunityCalendar;
@@ -30,28 +30,28 @@ import tools.jackson.databind.node.ObjectNode;
  * over.
  */
 @Component
-public class Invitations implements FirmAsk {
+public class Invitations implements FirmQuestionType {
     private static final String ALWAYS = "=true";
 
-    private final EncounterTable table;
+    private final FirmEventTable table;
     private final GuestTable guests;
     private final MeetingTable meetings;
-    private final EncounterChanges changes;
-    private final EncounterDeadlines deadlines;
-    private final EncounterWords words;
-    private final EncounterTrail trail;
+    private final FirmEventChanges changes;
+    private final FirmEventDeadlines deadlines;
+    private final FirmEventTexts words;
+    private final FirmEventAuditWriter auditLog;
     private final CommunityCalendar calendar;
     private final JsonMapper json;
     private final Clock clock;
 
     Invitations(
-            EncounterTable table,
+            FirmEventTable table,
             GuestTable guests,
             MeetingTable meetings,
-            EncounterChanges changes,
-            EncounterDeadlines deadlines,
-            EncounterWords words,
-            EncounterTrail trail,
+            FirmEventChanges changes,
+            FirmEventDeadlines deadlines,
+            FirmEventTexts words,
+            FirmEventAuditWriter auditLog,
             CommunityCalendar calendar,
             JsonMapper json,
             Clock clock) {
@@ -61,7 +61,7 @@ public class Invitations implements FirmAsk {
         this.changes = changes;
         this.deadlines = deadlines;
         this.words = words;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.calendar = calendar;
         this.json = json;
         this.clock = clock;
@@ -69,29 +69,29 @@ public class Invitations implements FirmAsk {
 
     /** Records a reply given by link or by phone. A call about a called-off event has no reply. */
     @Transactional(propagation = Propagation.MANDATORY)
-    public void answered(FirmQuestion question, AnswerInvitationForm form) {
-        Encounter it = table.lock(encounter(question).id());
+    public void recordReply(FirmQuestion question, AnswerInvitationForm form) {
+        FirmEvent it = table.lock(firmEvent(question).id());
         GuestAnswer answer = form.coming();
         if (answer == null) {
             return;
         }
-        said(it, question.firm(), answer, form.who(), form.wish());
+        reply(it, question.firm(), answer, form.who(), form.wish());
     }
 
     /** Stores a reply, whether the firm or the team entered it. */
     @Transactional(propagation = Propagation.MANDATORY)
-    void said(Encounter it, Need.Firm firm, GuestAnswer answer, @Nullable String who, @Nullable String wish) {
+    void reply(FirmEvent it, Need.Firm firm, GuestAnswer answer, @Nullable String who, @Nullable String wish) {
         guests.answer(it.id(), firm.id(), answer, who, wish, clock.instant());
         if (answer == GuestAnswer.NO) {
             // cancel the meetings of a firm that is not coming
-            meetings.without(it.id(), firm.id());
+            meetings.removeFirm(it.id(), firm.id());
         }
-        trail.answered(it, firm, answer);
+        auditLog.answered(it, firm, answer);
     }
 
     @Override
-    public Asked about() {
-        return Asked.INVITATION;
+    public FirmQuestionKind kind() {
+        return FirmQuestionKind.INVITATION;
     }
 
     @Override
@@ -101,21 +101,21 @@ public class Invitations implements FirmAsk {
 
     @Override
     public FormPrefill prefill(FirmQuestion question) {
-        return new FormPrefill(said(question), Map.of(), Map.of("reached", ALWAYS));
+        return new FormPrefill(reply(question), Map.of(), Map.of("reached", ALWAYS));
     }
 
     /**
      * Prefills the form of the team member who calls. The reply itself must be entered anew each time. For a called-off
      * event, all questions are hidden.
      */
-    public FormPrefill toCall(FirmQuestion question) {
-        return over(question)
+    public FormPrefill prefillForCall(FirmQuestion question) {
+        return readOnly(question)
                 ? new FormPrefill(null, Map.of(), Map.of("coming", ALWAYS, "who", ALWAYS, "wish", ALWAYS))
-                : FormPrefill.of(said(question).without("coming"));
+                : FormPrefill.of(reply(question).without("coming"));
     }
 
     /** Returns the firm's previous reply, which it may change. */
-    private ObjectNode said(FirmQuestion question) {
+    private ObjectNode reply(FirmQuestion question) {
         ObjectNode said = json.createObjectNode();
         guest(question).filter(it -> it.answer() != null).ifPresent(it -> said.put(
                         "coming", String.valueOf(it.answer()))
@@ -125,12 +125,12 @@ public class Invitations implements FirmAsk {
     }
 
     private Optional<Guest> guest(FirmQuestion question) {
-        return guests.find(encounter(question).id(), question.firm().id());
+        return guests.find(firmEvent(question).id(), question.firm().id());
     }
 
     @Override
     public String subject(FirmQuestion question) {
-        return encounter(question).name();
+        return firmEvent(question).name();
     }
 
     @Override
@@ -143,42 +143,42 @@ public class Invitations implements FirmAsk {
     }
 
     @Override
-    public List<Told> told(FirmQuestion question) {
-        Encounter it = encounter(question);
-        List<Told> told = new ArrayList<>();
-        if (it.status() == EncounterStatus.CALLED_OFF) {
-            told.add(told("encounter.called-off", Objects.requireNonNullElse(it.summary(), "")));
+    public List<ContextLine> context(FirmQuestion question) {
+        FirmEvent it = firmEvent(question);
+        List<ContextLine> told = new ArrayList<>();
+        if (it.status() == FirmEventStatus.CALLED_OFF) {
+            told.add(context("encounter.called-off", Objects.requireNonNullElse(it.summary(), "")));
         } else if (guest(question).isEmpty()) {
-            told.add(told("encounter.taken-off", words.text("encounter.taken-off.text")));
+            told.add(context("encounter.taken-off", words.text("encounter.taken-off.text")));
         }
         changes.of(it.id()).stream()
                 .filter(change ->
                         change.about() == About.ENCOUNTER && !change.at().isBefore(question.askedAt()))
                 .findFirst()
-                .ifPresent(change -> told.add(told("encounter.what-changed", words.changed(change))));
-        told.add(new Told(words.text("EncounterKind." + it.kind()), it.name(), "/encounters/" + it.id()));
-        told.add(told("encounter.when", words.days(it) + " · " + it.place()));
-        told.add(told("encounter.purpose", it.purpose()));
-        told.add(told("encounter.agenda", it.agenda()));
+                .ifPresent(change -> told.add(context("encounter.what-changed", words.describeChange(change))));
+        told.add(new ContextLine(words.text("EncounterKind." + it.kind()), it.name(), "/encounters/" + it.id()));
+        told.add(context("encounter.when", words.days(it) + " · " + it.place()));
+        told.add(context("encounter.purpose", it.purpose()));
+        told.add(context("encounter.agenda", it.agenda()));
         if (it.rules() != null) {
-            told.add(told("encounter.rules", it.rules()));
+            told.add(context("encounter.rules", it.rules()));
         }
         String met = meetings.of(it.id()).stream()
-                .filter(meeting -> it.status() != EncounterStatus.CALLED_OFF
+                .filter(meeting -> it.status() != FirmEventStatus.CALLED_OFF
                         && meeting.has(question.firm().id()))
                 .map(meeting -> words.text("encounter.turn", meeting.turn()) + ": " + partner(meeting, question.firm()))
                 .collect(Collectors.joining("\n"));
         if (!met.isEmpty()) {
-            told.add(told("encounter.your-meetings", met));
+            told.add(context("encounter.your-meetings", met));
         }
         guest(question)
                 .filter(guest -> guest.answer() != null)
-                .ifPresent(guest -> told.add(told("encounter.your-answer", answer(guest))));
+                .ifPresent(guest -> told.add(context("encounter.your-answer", answer(guest))));
         return told;
     }
 
-    private Told told(String title, String text) {
-        return new Told(words.text(title), text, null);
+    private ContextLine context(String title, String text) {
+        return new ContextLine(words.text(title), text, null);
     }
 
     private String answer(Guest guest) {
@@ -197,26 +197,26 @@ public class Invitations implements FirmAsk {
     /** A firm may still reply on the day itself. */
     @Override
     public Optional<Instant> until(FirmQuestion question) {
-        return Optional.of(calendar.endOf(encounter(question).lastDay()));
+        return Optional.of(calendar.endOf(firmEvent(question).lastDay()));
     }
 
     /** Calls are due before the event begins. After that, invitations and changes of date are pointless. */
     @Override
     public Optional<Instant> callBy(FirmQuestion question) {
-        return Optional.of(deadlines.before(encounter(question), question.askedAt()));
+        return Optional.of(deadlines.before(firmEvent(question), question.askedAt()));
     }
 
     @Override
-    public boolean over(FirmQuestion question) {
-        return !encounter(question).open() || guest(question).isEmpty();
+    public boolean readOnly(FirmQuestion question) {
+        return !firmEvent(question).open() || guest(question).isEmpty();
     }
 
     @Override
-    public void take(FirmQuestion question, FirmReply reply) {
-        answered(question, reply.as(AnswerInvitationForm.class));
+    public void saveReply(FirmQuestion question, FirmReply reply) {
+        recordReply(question, reply.as(AnswerInvitationForm.class));
     }
 
-    private Encounter encounter(FirmQuestion question) {
-        return table.find(Objects.requireNonNull(question.encounter())).orElseThrow(Encounters::unknown);
+    private FirmEvent firmEvent(FirmQuestion question) {
+        return table.find(Objects.requireNonNull(question.encounter())).orElseThrow(FirmEvents::notFound);
     }
 }

@@ -27,44 +27,44 @@ import org.springframework.http.HttpStatus;
         status = HttpStatus.CREATED,
         notice = "encounter.invite.done")
 @CommandForm(title = "encounter.invite")
-public class InviteFirms implements FormCommand<Encounter, PageOf<Guest>> {
+public class InviteFirms implements FormCommand<FirmEvent, PageOf<Guest>> {
     private final GuestTable guests;
     private final RecordNeed register;
-    private final TellGuests tell;
-    private final ChangeEncounter change;
-    private final EncounterTrail trail;
+    private final GuestNotifier tell;
+    private final ChangeFirmEvent change;
+    private final FirmEventAuditWriter auditLog;
     private final CommunityCalendar calendar;
 
     InviteFirms(
             GuestTable guests,
             RecordNeed register,
-            TellGuests tell,
-            ChangeEncounter change,
-            EncounterTrail trail,
+            GuestNotifier tell,
+            ChangeFirmEvent change,
+            FirmEventAuditWriter auditLog,
             CommunityCalendar calendar) {
         this.guests = guests;
         this.register = register;
         this.tell = tell;
         this.change = change;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.calendar = calendar;
     }
 
     /** Offers the firms that are not invited yet. */
     @Override
-    public FormPrefill prefill(Encounter it) {
+    public FormPrefill prefill(FirmEvent it) {
         return new FormPrefill(null, Map.of("firms", others(it)));
     }
 
     /** Permitted until the last day, while some firm is not invited. */
     @Override
-    public Permission permission(Encounter it) {
+    public Permission permission(FirmEvent it) {
         return change.permission(it)
                 .unless(calendar.past(it.lastDay()), () -> new StateMoved("problem.encounter-day-past"))
                 .unless(others(it).isEmpty(), () -> StateMoved.slip("problem.all-invited"));
     }
 
-    private List<FormOption> others(Encounter it) {
+    private List<FormOption> others(FirmEvent it) {
         Set<String> there = guests.of(it.id()).stream()
                 .map(guest -> guest.firm().id().toString())
                 .collect(Collectors.toSet());
@@ -74,7 +74,7 @@ public class InviteFirms implements FormCommand<Encounter, PageOf<Guest>> {
     }
 
     @Override
-    public PageOf<Guest> execute(Encounter it, FormInput input) {
+    public PageOf<Guest> execute(FirmEvent it, FormInput input) {
         Set<UUID> firms = input.validate(InviteFirmsForm.class).firms().stream()
                 .map(UUID::fromString)
                 .collect(Collectors.toSet());
@@ -83,7 +83,7 @@ public class InviteFirms implements FormCommand<Encounter, PageOf<Guest>> {
         List<Guest> invited =
                 all.stream().filter(guest -> firms.contains(guest.firm().id())).toList();
         tell.invite(it, invited);
-        trail.invited(it, invited);
+        auditLog.invited(it, invited);
         return new PageOf<>(all, null);
     }
 }

@@ -55,10 +55,10 @@ final class MeetingPolicy {
         UNKNOWN
     }
 
-    record Open(String what, @Nullable NeedArea area) {}
+    record OpenNeed(String what, @Nullable NeedArea area) {}
 
     /** @param needs its unanswered needs */
-    record Firm(UUID id, @Nullable ChainLink link, List<Open> needs) {}
+    record Firm(UUID id, @Nullable ChainLink link, List<OpenNeed> needs) {}
 
     /**
      * @param one the firm that sells or helps
@@ -111,7 +111,7 @@ final class MeetingPolicy {
 
     private static @Nullable Proposal best(Firm a, Firm b, Map<UUID, Set<UUID>> joined) {
         for (Proposal both : List.of(new Proposal(a, b, Reason.NEED, null), new Proposal(b, a, Reason.NEED, null))) {
-            for (Open need : both.other().needs()) {
+            for (OpenNeed need : both.other().needs()) {
                 if (need.area() != null
                         && both.one().link() != null
                         && ANSWERS.getOrDefault(need.area(), Set.of())

@@ -49,7 +49,7 @@ class MeetingTable {
     }
 
     /** Deletes a firm's meetings. The remaining ones move to earlier slots. */
-    void without(UUID encounter, UUID firm) {
+    void removeFirm(UUID encounter, UUID firm) {
         jdbc.sql("DELETE FROM encounter_meeting WHERE encounter = ? AND ? IN (one, other)")
                 .params(encounter, firm)
                 .update();

@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
  * @param grounds the reason for the removal
  */
 public record NoteGuestForm(
-        UUID firm, Said said, @Nullable String who, @Nullable String wish, @Nullable String grounds) {
+        UUID firm, GuestUpdate said, @Nullable String who, @Nullable String wish, @Nullable String grounds) {
 
     /** The first constant is the positive choice. */
-    public enum Said {
+    public enum GuestUpdate {
         COMES,
         DOES_NOT,
         TAKEN_OFF

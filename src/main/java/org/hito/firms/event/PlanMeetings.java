@@ -33,50 +33,50 @@ import tools.jackson.databind.node.ObjectNode;
         operation = "encounter_plan",
         notice = "encounter.plan.done")
 @CommandForm(title = "encounter.plan")
-public class PlanMeetings implements FormCommand<Encounter, PageOf<Meeting>>, Edit<Encounter> {
+public class PlanMeetings implements FormCommand<FirmEvent, PageOf<Meeting>>, Edit<FirmEvent> {
 
     private static final String ROWS = "meetings";
 
-    private final EncounterTable table;
+    private final FirmEventTable table;
     private final GuestTable guests;
     private final MeetingTable meetings;
     private final ProposedMeetings proposed;
     private final TeamAccess team;
-    private final EncounterTrail trail;
+    private final FirmEventAuditWriter auditLog;
     private final JsonMapper json;
 
     PlanMeetings(
-            EncounterTable table,
+            FirmEventTable table,
             GuestTable guests,
             MeetingTable meetings,
             ProposedMeetings proposed,
             TeamAccess team,
-            EncounterTrail trail,
+            FirmEventAuditWriter auditLog,
             JsonMapper json) {
         this.table = table;
         this.guests = guests;
         this.meetings = meetings;
         this.proposed = proposed;
         this.team = team;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.json = json;
     }
 
     /** Permitted until the event is concluded. */
     @Override
-    public Permission permission(Encounter it) {
+    public Permission permission(FirmEvent it) {
         return team.permission(it.initiative()).unless(!it.open(), () -> new StateMoved("problem.encounter-over"));
     }
 
     @Override
-    public ChangeLog changes(Encounter it) {
+    public ChangeLog changes(FirmEvent it) {
         return ChangeLog.ofInitiative(it.initiative(), "business.meetings-planned")
                 .about(it.id());
     }
 
     /** Starts with the current plan, or with a proposal if there is none. */
     @Override
-    public FormPrefill prefill(Encounter it) {
+    public FormPrefill prefill(FirmEvent it) {
         List<Meeting> planned = meetings.of(it.id());
         List<PlanMeetingsForm.Row> rows = planned.isEmpty()
                 ? proposed.of(it)
@@ -94,7 +94,7 @@ public class PlanMeetings implements FormCommand<Encounter, PageOf<Meeting>>, Ed
         return new FormPrefill(rows.isEmpty() ? null : data, Map.of("firms", firms), hidden);
     }
 
-    private List<FormOption> firms(Encounter it) {
+    private List<FormOption> firms(FirmEvent it) {
         return guests.of(it.id()).stream()
                 .map(guest -> new FormOption(
                         guest.firm().id().toString(), guest.firm().name()))
@@ -115,15 +115,15 @@ public class PlanMeetings implements FormCommand<Encounter, PageOf<Meeting>>, Ed
     }
 
     @Override
-    public PageOf<Meeting> execute(Encounter encounter, FormInput input) {
-        keep(encounter.id(), input.validate(PlanMeetingsForm.class, this::between));
-        return new PageOf<>(meetings.of(encounter.id()), null);
+    public PageOf<Meeting> execute(FirmEvent firmEvent, FormInput input) {
+        keep(firmEvent.id(), input.validate(PlanMeetingsForm.class, this::between));
+        return new PageOf<>(meetings.of(firmEvent.id()), null);
     }
 
     @Transactional(propagation = Propagation.MANDATORY)
     public void keep(UUID encounter, PlanMeetingsForm form) {
-        Encounter it = table.lock(encounter);
+        FirmEvent it = table.lock(encounter);
         meetings.replace(encounter, form.rows());
-        trail.planned(it, form.rows().size());
+        auditLog.planned(it, form.rows().size());
     }
 }

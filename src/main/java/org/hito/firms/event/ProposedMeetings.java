@@ -7,10 +7,10 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.firms.event.MeetingPolicy.Firm;
-import org.hito.firms.event.MeetingPolicy.Open;
+import org.hito.firms.event.MeetingPolicy.OpenNeed;
 import org.hito.firms.event.MeetingPolicy.Proposal;
 import org.hito.firms.need.Need;
-import org.hito.firms.need.NeedStanding;
+import org.hito.firms.need.NeedStatus;
 import org.hito.firms.need.Needs;
 import org.hito.organisation.register.ActorRegister;
 import org.hito.organisation.register.ChainLink;
@@ -28,10 +28,10 @@ class ProposedMeetings {
     private final GuestTable guests;
     private final ActorRegister register;
     private final Needs needs;
-    private final MapLinks map;
+    private final ClusterMapLinks map;
     private final MessageSource messages;
 
-    ProposedMeetings(GuestTable guests, ActorRegister register, Needs needs, MapLinks map, MessageSource messages) {
+    ProposedMeetings(GuestTable guests, ActorRegister register, Needs needs, ClusterMapLinks map, MessageSource messages) {
         this.guests = guests;
         this.register = register;
         this.needs = needs;
@@ -40,27 +40,27 @@ class ProposedMeetings {
     }
 
     /** Considers only the firms that have not declined. */
-    List<PlanMeetingsForm.Row> of(Encounter encounter) {
-        List<Need.Firm> coming = guests.of(encounter.id()).stream()
+    List<PlanMeetingsForm.Row> of(FirmEvent firmEvent) {
+        List<Need.Firm> coming = guests.of(firmEvent.id()).stream()
                 .filter(it -> it.answer() != GuestAnswer.NO)
                 .map(Guest::firm)
                 .toList();
         Map<UUID, ChainLink> links = new HashMap<>();
-        register.of(encounter.initiative()).forEach(it -> {
+        register.of(firmEvent.initiative()).forEach(it -> {
             if (it.actor().chainLink() != null) {
                 links.put(it.organisation(), it.actor().chainLink());
             }
         });
-        Map<UUID, List<Open>> open = needs.of(encounter.initiative()).stream()
-                .filter(it -> it.standing() == NeedStanding.OPEN && it.firm() != null)
+        Map<UUID, List<OpenNeed>> open = needs.of(firmEvent.initiative()).stream()
+                .filter(it -> it.standing() == NeedStatus.OPEN && it.firm() != null)
                 .collect(Collectors.groupingBy(
                         it -> Objects.requireNonNull(it.firm()).id(),
-                        Collectors.mapping(it -> new Open(it.what(), it.area()), Collectors.toList())));
+                        Collectors.mapping(it -> new OpenNeed(it.what(), it.area()), Collectors.toList())));
         List<Firm> firms = coming.stream()
                 .map(it -> new Firm(it.id(), links.get(it.id()), open.getOrDefault(it.id(), List.of())))
                 .toList();
         Map<UUID, String> names = coming.stream().collect(Collectors.toMap(Need.Firm::id, Need.Firm::name));
-        return MeetingPolicy.propose(firms, map.among(encounter.initiative(), coming)).stream()
+        return MeetingPolicy.propose(firms, map.among(firmEvent.initiative(), coming)).stream()
                 .map(it -> new PlanMeetingsForm.Row(
                         it.one().id().toString(), it.other().id().toString(), why(it, names)))
                 .toList();

@@ -8,7 +8,7 @@ import org.springframework.stereotype.Component;
 
 /** The latest service, visit or call that each firm has received. */
 @Component
-class LatestAttention implements FirmEvents {
+class LatestAttention implements EngagementSignalSource {
 
     private final JdbcClient jdbc;
 
@@ -17,7 +17,7 @@ class LatestAttention implements FirmEvents {
     }
 
     @Override
-    public List<FirmEvent> of(UUID initiative) {
+    public List<EngagementSignal> of(UUID initiative) {
         return jdbc.sql(
                         """
                         SELECT organisation AS firm, 'GOT' AS kind, max(day) AS day FROM (
@@ -27,7 +27,7 @@ class LatestAttention implements FirmEvents {
                         GROUP BY organisation
                         """)
                 .param("id", initiative)
-                .query(Rows.of(FirmEvent.class))
+                .query(Rows.of(EngagementSignal.class))
                 .list();
     }
 }

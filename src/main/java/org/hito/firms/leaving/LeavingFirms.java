@@ -24,14 +24,14 @@ import org.springframework.stereotype.Component;
 public class LeavingFirms {
 
     /** @param reasons at least one */
-    public record LeavingFirm(Need.Firm firm, List<Told> reasons) {}
+    public record LeavingFirm(Need.Firm firm, List<LeavingSign> reasons) {}
 
     /** @param text in the reader's language */
     @Schema(name = "LeavingSign")
-    public record Told(LeavingReason code, LocalDate day, String text) {}
+    public record LeavingSign(LeavingReason code, LocalDate day, String text) {}
 
     private final Enrolments enrolments;
-    private final List<FirmEvents> events;
+    private final List<EngagementSignalSource> events;
     private final InitiativeAccess access;
     private final CommunityCalendar calendar;
     private final Moments moments;
@@ -39,7 +39,7 @@ public class LeavingFirms {
 
     LeavingFirms(
             Enrolments enrolments,
-            List<FirmEvents> events,
+            List<EngagementSignalSource> events,
             InitiativeAccess access,
             CommunityCalendar calendar,
             Moments moments,
@@ -55,22 +55,22 @@ public class LeavingFirms {
     /** The firms with the most reasons come first. */
     public List<LeavingFirm> of(UUID initiative) {
         access.atWork(initiative);
-        Map<UUID, List<FirmEvent>> known = events.stream()
+        Map<UUID, List<EngagementSignal>> known = events.stream()
                 .flatMap(it -> it.of(initiative).stream())
-                .collect(Collectors.groupingBy(FirmEvent::firm));
+                .collect(Collectors.groupingBy(EngagementSignal::firm));
         return enrolments.of(initiative).stream()
                 .filter(Enrolment::takesPart)
-                .map(it -> judged(it, known.getOrDefault(it.organisation(), List.of())))
+                .map(it -> assess(it, known.getOrDefault(it.organisation(), List.of())))
                 .filter(it -> !it.reasons().isEmpty())
                 .sorted(Comparator.comparing((LeavingFirm it) -> -it.reasons().size())
                         .thenComparing(it -> it.firm().name()))
                 .toList();
     }
 
-    private LeavingFirm judged(Enrolment it, List<FirmEvent> known) {
+    private LeavingFirm assess(Enrolment it, List<EngagementSignal> known) {
         Instant since = Objects.requireNonNullElse(it.decidedAt(), it.requestedAt());
-        List<Told> reasons = LeavingPolicy.reasons(calendar.dayOf(since), known, calendar.today()).entrySet().stream()
-                .map(reason -> new Told(reason.getKey(), reason.getValue(), text(reason.getKey(), reason.getValue())))
+        List<LeavingSign> reasons = LeavingPolicy.reasons(calendar.dayOf(since), known, calendar.today()).entrySet().stream()
+                .map(reason -> new LeavingSign(reason.getKey(), reason.getValue(), text(reason.getKey(), reason.getValue())))
                 .toList();
         return new LeavingFirm(new Need.Firm(it.organisation(), it.firm()), reasons);
     }

@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.hito.firms.leaving.FirmEvent.Kind;
+import org.hito.firms.leaving.EngagementSignal.Kind;
 
 /**
  * Decides whether a firm is likely to leave: it has received nothing for a year, declined twice or is dissatisfied (Hito's
@@ -25,10 +25,10 @@ final class LeavingPolicy {
      * @param events that firm's signals
      * @return each reason with its date: that of the last benefit, the last declined offer or the last rating
      */
-    static Map<LeavingReason, LocalDate> reasons(LocalDate since, Collection<FirmEvent> events, LocalDate today) {
+    static Map<LeavingReason, LocalDate> reasons(LocalDate since, Collection<EngagementSignal> events, LocalDate today) {
         Map<LeavingReason, LocalDate> reasons = new LinkedHashMap<>();
         LocalDate last = last(events, Kind.GOT)
-                .map(FirmEvent::day)
+                .map(EngagementSignal::day)
                 .filter(since::isBefore)
                 .orElse(since);
         if (!last.plusYears(YEARS).isAfter(today)) {
@@ -43,9 +43,9 @@ final class LeavingPolicy {
         return reasons;
     }
 
-    private static Optional<FirmEvent> last(Collection<FirmEvent> events, Kind... kinds) {
+    private static Optional<EngagementSignal> last(Collection<EngagementSignal> events, Kind... kinds) {
         return events.stream()
                 .filter(it -> List.of(kinds).contains(it.kind()))
-                .max(Comparator.comparing(FirmEvent::day));
+                .max(Comparator.comparing(EngagementSignal::day));
     }
 }

@@ -32,7 +32,7 @@ public class Markets {
     }
 
     /** Returns the latest step of each firm in each market. */
-    public static List<MarketStep> standing(Collection<MarketStep> newestFirst) {
+    public static List<MarketStep> latestSteps(Collection<MarketStep> newestFirst) {
         Map<List<Object>, MarketStep> last = new LinkedHashMap<>();
         newestFirst.forEach(it -> last.putIfAbsent(List.of(it.firm().id(), it.market()), it));
         return List.copyOf(last.values());
@@ -40,7 +40,7 @@ public class Markets {
 
     /** Returns a firm's steps in the initiatives whose work the current user may see. */
     public List<MarketStep> ofFirm(UUID organisation) {
-        return ofItself(organisation).stream()
+        return allOfFirm(organisation).stream()
                 .collect(Collectors.groupingBy(MarketStep::initiative, LinkedHashMap::new, Collectors.toList()))
                 .entrySet()
                 .stream()
@@ -50,7 +50,7 @@ public class Markets {
     }
 
     /** Returns all steps of a firm, for the firm's own view. */
-    List<MarketStep> ofItself(UUID organisation) {
+    List<MarketStep> allOfFirm(UUID organisation) {
         return store.where("it.organisation = ?" + NEWEST, organisation);
     }
 }

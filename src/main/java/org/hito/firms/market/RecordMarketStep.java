@@ -49,14 +49,14 @@ public class RecordMarketStep extends AddRecord<Initiative, MarketStep> {
     private static final String OF = ":";
 
     private final Participation participation;
-    private final ObjectProvider<WhatHelped> helped;
+    private final ObjectProvider<ExportSupportSource> helped;
     private final MessageSource texts;
     private final Clock clock;
 
     RecordMarketStep(
             Register<MarketStep> steps,
             Participation participation,
-            ObjectProvider<WhatHelped> helped,
+            ObjectProvider<ExportSupportSource> helped,
             MessageSource texts,
             Clock clock) {
         super(steps, initiative -> Map.of("initiative", initiative.id()));
@@ -73,7 +73,7 @@ public class RecordMarketStep extends AddRecord<Initiative, MarketStep> {
             throw new StateMoved("problem.no-firm-abroad");
         }
         Map<String, List<FormOption>> options = new HashMap<>(standard.options());
-        options.put("helped", helped(initiative.id()));
+        options.put("helped", supportOptions(initiative.id()));
         return new FormPrefill(standard.data(), options);
     }
 
@@ -92,7 +92,7 @@ public class RecordMarketStep extends AddRecord<Initiative, MarketStep> {
                 .toList();
     }
 
-    private List<FormOption> helped(UUID initiative) {
+    private List<FormOption> supportOptions(UUID initiative) {
         List<FormOption> options = new ArrayList<>();
         helped.orderedStream().forEach(kind -> kind.of(initiative).stream()
                 .map(it -> new FormOption(

@@ -48,9 +48,9 @@ public class AnswerNeed implements FormCommand<Need, None> {
     private final NeedTable table;
     private final Services services;
     private final InitiativeProjects projects;
-    private final EncountersAhead encounters;
+    private final UpcomingFirmEvents firmEvents;
     private final TeamAccess team;
-    private final NeedTrail trail;
+    private final NeedAuditWriter auditLog;
     private final ApplicationEventPublisher events;
     private final CurrentActor currentActor;
     private final CommunityCalendar calendar;
@@ -62,9 +62,9 @@ public class AnswerNeed implements FormCommand<Need, None> {
             NeedTable table,
             Services services,
             InitiativeProjects projects,
-            EncountersAhead encounters,
+            UpcomingFirmEvents firmEvents,
             TeamAccess team,
-            NeedTrail trail,
+            NeedAuditWriter auditLog,
             ApplicationEventPublisher events,
             CurrentActor currentActor,
             CommunityCalendar calendar,
@@ -74,9 +74,9 @@ public class AnswerNeed implements FormCommand<Need, None> {
         this.table = table;
         this.services = services;
         this.projects = projects;
-        this.encounters = encounters;
+        this.firmEvents = firmEvents;
         this.team = team;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.events = events;
         this.currentActor = currentActor;
         this.calendar = calendar;
@@ -107,7 +107,7 @@ public class AnswerNeed implements FormCommand<Need, None> {
         if (!running.isEmpty()) {
             answers.add(option(AnswerKind.PROJECT));
         }
-        List<FormOption> ahead = encounters.of(initiative);
+        List<FormOption> ahead = firmEvents.of(initiative);
         if (!ahead.isEmpty()) {
             answers.add(option(AnswerKind.ENCOUNTER));
         }
@@ -143,7 +143,7 @@ public class AnswerNeed implements FormCommand<Need, None> {
         UUID id = subject.id();
         Need need = table.lock(id).orElseThrow(Needs::unknown);
         String about = form.about();
-        Answer answer = new Answer(
+        NeedAnswer needAnswer = new NeedAnswer(
                 UUID.randomUUID(),
                 form.answer(),
                 about == null ? null : UUID.fromString(about),
@@ -153,8 +153,8 @@ public class AnswerNeed implements FormCommand<Need, None> {
                 currentActor.person(),
                 clock.instant(),
                 null);
-        table.answer(id, answer);
-        trail.answered(need, answer);
+        table.answer(id, needAnswer);
+        auditLog.answered(need, needAnswer);
         events.publishEvent(new NeedAnswered(id));
         return None.NONE;
     }

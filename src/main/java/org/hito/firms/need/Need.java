@@ -24,7 +24,7 @@ public record Need(
         LocalDate saidOn,
         @Nullable UUID person,
         Instant at,
-        @Nullable Answer answer,
+        @Nullable NeedAnswer answer,
         @Nullable ReferredTo referred) {
 
     public record Firm(UUID id, String name) {}
@@ -32,12 +32,12 @@ public record Need(
     public record ReferredTo(String institution, LocalDate day) {}
 
     @JsonProperty
-    public NeedStanding standing() {
+    public NeedStatus standing() {
         if (referred != null) {
-            return NeedStanding.ANSWERED;
+            return NeedStatus.ANSWERED;
         }
         return answer == null
-                ? NeedStanding.OPEN
-                : answer.kind() == AnswerKind.NOTHING ? NeedStanding.NOT_ANSWERED : NeedStanding.ANSWERED;
+                ? NeedStatus.OPEN
+                : answer.kind() == AnswerKind.NOTHING ? NeedStatus.NOT_ANSWERED : NeedStatus.ANSWERED;
     }
 }

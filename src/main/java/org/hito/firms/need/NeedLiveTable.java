@@ -31,7 +31,7 @@ class NeedLiveTable implements RecordDeclaration {
                 .code("area", "it.area", "NeedArea")
                 .code("source", "it.source", "NeedSource")
                 .date("date", "it.said_on")
-                .code("status", "it.standing", "status", NeedStanding.values())
+                .code("status", "it.standing", "status", NeedStatus.values())
                 .code("answer", "it.answer_kind", "AnswerKind")
                 .reference("offer", "it.answer_about", "it.answer_name")
                 .time("answeredAt", "it.answer_at")

@@ -163,7 +163,7 @@ class NeedTable {
     }
 
     /** Returns the needs that were entered in a phase form. */
-    List<Need> named(UUID initiative, String form) {
+    List<Need> enteredInForm(UUID initiative, String form) {
         return jdbc.sql(select + " WHERE initiative = ? AND form = ? ORDER BY id")
                 .params(initiative, form)
                 .query(ROW)
@@ -179,7 +179,7 @@ class NeedTable {
                 == 1;
     }
 
-    void answer(UUID need, Answer it) {
+    void answer(UUID need, NeedAnswer it) {
         jdbc.sql(
                         """
                         INSERT INTO business_answer (id, need, kind, service, project, encounter, words, ask_on, person, at)
@@ -199,7 +199,7 @@ class NeedTable {
     }
 
     /** Returns false if the outcome was already recorded. */
-    boolean outcome(UUID answer, Answer.Outcome it, @Nullable UUID person) {
+    boolean outcome(UUID answer, NeedAnswer.Outcome it, @Nullable UUID person) {
         return jdbc.sql(
                                 """
                                 INSERT INTO business_outcome (answer, gained, content, person, at) VALUES (?, ?, ?, ?, ?)

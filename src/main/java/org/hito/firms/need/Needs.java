@@ -65,7 +65,7 @@ public class Needs implements SubjectLoader<Need> {
     }
 
     /** Returns all needs of a firm, for its own view. */
-    public List<Need> ofItself(UUID organisation) {
+    public List<Need> allOfFirm(UUID organisation) {
         return table.ofFirm(organisation);
     }
 

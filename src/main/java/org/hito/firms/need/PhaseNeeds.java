@@ -24,12 +24,12 @@ public class PhaseNeeds {
      *
      * @param saidBy as typed; an unregistered name is not copied, because it may be that of a person who has not consented
      */
-    public record Named(String what, String saidBy, @Nullable NeedArea area) {}
+    public record NeedRow(String what, String saidBy, @Nullable NeedArea area) {}
 
     private final NeedTable table;
     private final RecordNeed record;
     private final ActorRegister register;
-    private final NeedTrail trail;
+    private final NeedAuditWriter auditLog;
     private final CommunityCalendar calendar;
     private final DismissedNeeds dismissals;
 
@@ -37,13 +37,13 @@ public class PhaseNeeds {
             NeedTable table,
             RecordNeed record,
             ActorRegister register,
-            NeedTrail trail,
+            NeedAuditWriter auditLog,
             CommunityCalendar calendar,
             DismissedNeeds dismissals) {
         this.table = table;
         this.record = record;
         this.register = register;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.calendar = calendar;
         this.dismissals = dismissals;
     }
@@ -51,11 +51,11 @@ public class PhaseNeeds {
     @EventListener
     @Transactional(propagation = Propagation.MANDATORY)
     public void on(NeedsReported event) {
-        tell(
+        syncWithForm(
                 event.initiative(),
                 event.form(),
                 event.needs().stream()
-                        .map(it -> new Named(
+                        .map(it -> new NeedRow(
                                 it.what(), it.reportedBy(), it.area() == null ? null : NeedArea.valueOf(it.area())))
                         .toList());
     }
@@ -65,17 +65,17 @@ public class PhaseNeeds {
      * were answered or referred.
      */
     @Transactional(propagation = Propagation.MANDATORY)
-    public void tell(UUID initiative, String form, List<Named> told) {
-        tell(initiative, form, told, calendar.today());
+    public void syncWithForm(UUID initiative, String form, List<NeedRow> told) {
+        syncWithForm(initiative, form, told, calendar.today());
     }
 
     /** @param day the date on which the form was filled in */
     @Transactional(propagation = Propagation.MANDATORY)
-    public void tell(UUID initiative, String form, List<Named> told, LocalDate day) {
-        List<Need> before = new ArrayList<>(table.named(initiative, form));
+    public void syncWithForm(UUID initiative, String form, List<NeedRow> told, LocalDate day) {
+        List<Need> before = new ArrayList<>(table.enteredInForm(initiative, form));
         List<Dismissed> dismissed = dismissals.of(initiative, form);
         List<Dismissed> unnamed = new ArrayList<>(dismissed);
-        for (Named it : told) {
+        for (NeedRow it : told) {
             UUID firm = register.meant(initiative, it.saidBy()).orElse(null);
             boolean known = before.removeIf(there -> same(there, it, firm));
             List<Dismissed> matching = dismissed.stream()
@@ -91,12 +91,12 @@ public class PhaseNeeds {
         unnamed.forEach(dismissals::forget);
         before.stream().filter(it -> it.answer() == null).forEach(it -> {
             if (table.drop(it.id())) {
-                trail.dropped(it);
+                auditLog.dropped(it);
             }
         });
     }
 
-    private static boolean same(Need there, Named told, @Nullable UUID firm) {
+    private static boolean same(Need there, NeedRow told, @Nullable UUID firm) {
         return there.what().equals(told.what().strip())
                 && Objects.equals(there.firm() == null ? null : there.firm().id(), firm)
                 && there.area() == told.area();

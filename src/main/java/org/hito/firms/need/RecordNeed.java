@@ -62,7 +62,7 @@ public class RecordNeed implements FormCommand<Initiative, Need> {
     private final Organisations organisations;
     private final TeamAccess team;
     private final People people;
-    private final NeedTrail trail;
+    private final NeedAuditWriter auditLog;
     private final CurrentActor currentActor;
     private final CommunityCalendar calendar;
     private final JsonMapper json;
@@ -74,7 +74,7 @@ public class RecordNeed implements FormCommand<Initiative, Need> {
             Organisations organisations,
             TeamAccess team,
             People people,
-            NeedTrail trail,
+            NeedAuditWriter auditLog,
             CurrentActor currentActor,
             CommunityCalendar calendar,
             JsonMapper json,
@@ -84,7 +84,7 @@ public class RecordNeed implements FormCommand<Initiative, Need> {
         this.organisations = organisations;
         this.team = team;
         this.people = people;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.currentActor = currentActor;
         this.calendar = calendar;
         this.json = json;
@@ -179,7 +179,7 @@ public class RecordNeed implements FormCommand<Initiative, Need> {
                 null,
                 null);
         table.add(made, form);
-        trail.recorded(made);
+        auditLog.recorded(made);
         return made;
     }
 }

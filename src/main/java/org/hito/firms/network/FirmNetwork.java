@@ -91,7 +91,7 @@ public record FirmNetwork(
     }
 
     /** Returns the date on which a firm left; empty while it is a member. */
-    Optional<LocalDate> left(String firm) {
+    Optional<LocalDate> leftOn(String firm) {
         List<Member> times = members.stream()
                 .filter(it -> it.firm().id().toString().equals(firm))
                 .toList();

@@ -89,7 +89,7 @@ class FirmNetworkTable {
                 .param(Timestamp.from(it.at()))
                 .update();
         it.members().forEach(member -> join(it.id(), member.firm().id(), member.since()));
-        it.rules().forEach(rules -> rule(it.id(), rules));
+        it.rules().forEach(rules -> addRules(it.id(), rules));
     }
 
     void join(UUID network, UUID firm, LocalDate since) {
@@ -111,7 +111,7 @@ class FirmNetworkTable {
                 .update();
     }
 
-    void rule(UUID network, FirmNetwork.Rules it) {
+    void addRules(UUID network, FirmNetwork.Rules it) {
         jdbc.sql("INSERT INTO business_network_rules (network, version, words, day, meeting) VALUES (?, ?, ?, ?, ?)")
                 .param(network)
                 .param(it.version())

@@ -42,7 +42,7 @@ public class FoundNetwork implements FormCommand<Initiative, FirmNetwork> {
     private final Participation participation;
     private final Organisations organisations;
     private final TeamAccess team;
-    private final NetworkTrail trail;
+    private final NetworkAuditWriter auditLog;
     private final CurrentActor currentActor;
     private final CommunityCalendar calendar;
     private final JsonMapper json;
@@ -54,7 +54,7 @@ public class FoundNetwork implements FormCommand<Initiative, FirmNetwork> {
             Participation participation,
             Organisations organisations,
             TeamAccess team,
-            NetworkTrail trail,
+            NetworkAuditWriter auditLog,
             CurrentActor currentActor,
             CommunityCalendar calendar,
             JsonMapper json,
@@ -64,7 +64,7 @@ public class FoundNetwork implements FormCommand<Initiative, FirmNetwork> {
         this.participation = participation;
         this.organisations = organisations;
         this.team = team;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.currentActor = currentActor;
         this.calendar = calendar;
         this.json = json;
@@ -107,7 +107,7 @@ public class FoundNetwork implements FormCommand<Initiative, FirmNetwork> {
                 currentActor.person(),
                 clock.instant());
         table.add(network);
-        trail.founded(network);
+        auditLog.founded(network);
         return networks.get(network.id());
     }
 

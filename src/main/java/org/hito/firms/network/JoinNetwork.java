@@ -35,7 +35,7 @@ public class JoinNetwork implements FormCommand<FirmNetwork, None> {
     private final FirmNetworkTable table;
     private final Participation participation;
     private final Organisations organisations;
-    private final NetworkTrail trail;
+    private final NetworkAuditWriter auditLog;
     private final CommunityCalendar calendar;
     private final JsonMapper json;
     private final TeamAccess team;
@@ -44,14 +44,14 @@ public class JoinNetwork implements FormCommand<FirmNetwork, None> {
             FirmNetworkTable table,
             Participation participation,
             Organisations organisations,
-            NetworkTrail trail,
+            NetworkAuditWriter auditLog,
             CommunityCalendar calendar,
             JsonMapper json,
             TeamAccess team) {
         this.table = table;
         this.participation = participation;
         this.organisations = organisations;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.calendar = calendar;
         this.json = json;
         this.team = team;
@@ -83,9 +83,9 @@ public class JoinNetwork implements FormCommand<FirmNetwork, None> {
         JoinNetworkForm form = input.validate(
                 JoinNetworkForm.class,
                 answers -> answers.notBefore(
-                        "day", answers.text("firm").flatMap(network::left).orElse(network.foundedOn())));
+                        "day", answers.text("firm").flatMap(network::leftOn).orElse(network.foundedOn())));
         table.join(network.id(), form.firm(), form.day());
-        trail.joined(network, organisations.name(form.firm()), form.day().toString());
+        auditLog.joined(network, organisations.name(form.firm()), form.day().toString());
         return None.NONE;
     }
 }

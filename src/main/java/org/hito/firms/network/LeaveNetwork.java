@@ -33,15 +33,15 @@ public class LeaveNetwork implements FormCommand<FirmNetwork, None> {
     private static final int LONGEST = 80;
 
     private final FirmNetworkTable table;
-    private final NetworkTrail trail;
+    private final NetworkAuditWriter auditLog;
     private final CommunityCalendar calendar;
     private final JsonMapper json;
     private final TeamAccess team;
 
     LeaveNetwork(
-            FirmNetworkTable table, NetworkTrail trail, CommunityCalendar calendar, JsonMapper json, TeamAccess team) {
+            FirmNetworkTable table, NetworkAuditWriter auditLog, CommunityCalendar calendar, JsonMapper json, TeamAccess team) {
         this.table = table;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.calendar = calendar;
         this.json = json;
         this.team = team;
@@ -69,7 +69,7 @@ public class LeaveNetwork implements FormCommand<FirmNetwork, None> {
         FirmNetwork.Member member =
                 member(network, form.firm().toString()).findFirst().orElseThrow();
         table.leave(network.id(), form.firm(), form.day(), form.grounds());
-        trail.left(network, member.firm().name(), form.day().toString(), form.grounds());
+        auditLog.left(network, member.firm().name(), form.day().toString(), form.grounds());
         return None.NONE;
     }
 
@@ -81,13 +81,13 @@ public class LeaveNetwork implements FormCommand<FirmNetwork, None> {
         return answers.text("firm").stream()
                 .flatMap(it -> member(network, it))
                 .flatMap(it -> Stream.concat(
-                                answers.notBefore("day", it.since()).stream(), stillThere(network, it, answers))
+                                answers.notBefore("day", it.since()).stream(), laterActivityErrors(network, it, answers))
                         .limit(1))
                 .toList();
     }
 
     /** Rejects a leaving date before the firm's last meeting or activity. The error names that activity. */
-    private static Stream<FieldError> stillThere(FirmNetwork network, FirmNetwork.Member it, Answers answers) {
+    private static Stream<FieldError> laterActivityErrors(FirmNetwork network, FirmNetwork.Member it, Answers answers) {
         return network.last(it.firm().id()).stream()
                 .filter(event -> answers.day("day").filter(event.day()::isAfter).isPresent())
                 .map(event -> new FieldError(

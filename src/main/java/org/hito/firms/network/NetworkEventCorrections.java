@@ -14,11 +14,11 @@ import org.springframework.stereotype.Component;
 class NetworkEventCorrections {
 
     private final FirmNetworkTable table;
-    private final NetworkTrail trail;
+    private final NetworkAuditWriter auditLog;
 
-    NetworkEventCorrections(FirmNetworkTable table, NetworkTrail trail) {
+    NetworkEventCorrections(FirmNetworkTable table, NetworkAuditWriter auditLog) {
         this.table = table;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     void lock(StoredRow event) {
@@ -34,7 +34,7 @@ class NetworkEventCorrections {
                 .orElseThrow();
         List<FieldError> errors = new ArrayList<>(answers.notBefore("day", network.foundedOn()));
         answers.day("day").filter(day -> !day.equals(event.day())).ifPresent(day -> event.firms().stream()
-                .flatMap(it -> network.left(it.id().toString()).stream())
+                .flatMap(it -> network.leftOn(it.id().toString()).stream())
                 .min(Comparator.naturalOrder())
                 .filter(day::isAfter)
                 .ifPresent(left -> errors.add(FieldError.notAfter("day", left))));
@@ -59,8 +59,8 @@ class NetworkEventCorrections {
         if (!remaining.words().equals(current.words())) {
             FirmNetwork.Rules restored =
                     new FirmNetwork.Rules(current.version() + 1, remaining.words(), current.day(), null);
-            table.rule(network.id(), restored);
-            trail.ruled(network, restored);
+            table.addRules(network.id(), restored);
+            auditLog.rulesChanged(network, restored);
         }
         table.detachRules(network.id(), meeting.id());
     }

@@ -35,7 +35,7 @@ class NetworksOfFirm implements AboutOrganisation {
 
     /** The firm's own view has no links, because network pages are for the team. */
     @Override
-    public Optional<Section> toItself(Organisation organisation) {
+    public Optional<Section> selfServiceSection(Organisation organisation) {
         return section(networks.allOfFirm(organisation.id()), organisation.id(), it -> null);
     }
 

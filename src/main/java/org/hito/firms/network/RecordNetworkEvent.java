@@ -37,7 +37,7 @@ public class RecordNetworkEvent implements FormCommand<FirmNetwork, None> {
 
     private final FirmNetworkTable table;
     private final Organisations organisations;
-    private final NetworkTrail trail;
+    private final NetworkAuditWriter auditLog;
     private final CurrentActor currentActor;
     private final CommunityCalendar calendar;
     private final JsonMapper json;
@@ -47,7 +47,7 @@ public class RecordNetworkEvent implements FormCommand<FirmNetwork, None> {
     RecordNetworkEvent(
             FirmNetworkTable table,
             Organisations organisations,
-            NetworkTrail trail,
+            NetworkAuditWriter auditLog,
             CurrentActor currentActor,
             CommunityCalendar calendar,
             JsonMapper json,
@@ -55,7 +55,7 @@ public class RecordNetworkEvent implements FormCommand<FirmNetwork, None> {
             TeamAccess team) {
         this.table = table;
         this.organisations = organisations;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.currentActor = currentActor;
         this.calendar = calendar;
         this.json = json;
@@ -98,12 +98,12 @@ public class RecordNetworkEvent implements FormCommand<FirmNetwork, None> {
                 form.amount(),
                 Objects.requireNonNullElse(form.evidence(), List.of()));
         table.add(network.id(), event, currentActor.person(), Timestamp.from(clock.instant()));
-        trail.happened(network, event, input.evidence());
+        auditLog.eventRecorded(network, event, input.evidence());
         if (form.rules() != null) {
             FirmNetwork.Rules rules =
                     new FirmNetwork.Rules(network.rules().get(0).version() + 1, form.rules(), form.day(), event.id());
-            table.rule(network.id(), rules);
-            trail.ruled(network, rules);
+            table.addRules(network.id(), rules);
+            auditLog.rulesChanged(network, rules);
         }
         return None.NONE;
     }
@@ -117,7 +117,7 @@ public class RecordNetworkEvent implements FormCommand<FirmNetwork, None> {
                 .filter(it -> answers.data().path("firms").valueStream().anyMatch(one -> one.asString("")
                         .equals(it.id().toString())))
                 .filter(it ->
-                        network.left(it.id().toString()).filter(day::isAfter).isPresent())
+                        network.leftOn(it.id().toString()).filter(day::isAfter).isPresent())
                 .forEach(it ->
                         errors.add(new FieldError("firms", "option", Map.of("kind", "had-left", "limit", it.name())))));
         return errors;

@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.firms.need.Answer;
+import org.hito.firms.need.NeedAnswer;
 import org.hito.firms.need.Need;
-import org.hito.firms.need.NeedStanding;
+import org.hito.firms.need.NeedStatus;
 import org.hito.firms.need.Needs;
 import org.hito.organisation.register.AboutOrganisation;
 import org.hito.organisation.register.Organisation;
@@ -40,8 +40,8 @@ class NeedsOfFirm implements AboutOrganisation {
     }
 
     @Override
-    public Optional<Section> toItself(Organisation organisation) {
-        return section(needs.ofItself(organisation.id()), this::told);
+    public Optional<Section> selfServiceSection(Organisation organisation) {
+        return section(needs.allOfFirm(organisation.id()), this::ownViewLine);
     }
 
     private Optional<Section> section(List<Need> all, Function<Need, Line> line) {
@@ -49,18 +49,18 @@ class NeedsOfFirm implements AboutOrganisation {
             return Optional.empty();
         }
         long open =
-                all.stream().filter(it -> it.standing() == NeedStanding.OPEN).count();
+                all.stream().filter(it -> it.standing() == NeedStatus.OPEN).count();
         return Optional.of(new Section(
                 Topic.NEEDS,
                 text("business.firm-needs"),
                 text("business.needs.open", open),
                 all.stream().map(line).toList(),
-                Stream.of(NeedStanding.values())
+                Stream.of(NeedStatus.values())
                         .flatMap(it -> counted(all, it).stream())
                         .toList()));
     }
 
-    private Optional<Figure> counted(List<Need> all, NeedStanding standing) {
+    private Optional<Figure> counted(List<Need> all, NeedStatus standing) {
         long number = all.stream().filter(it -> it.standing() == standing).count();
         return number == 0
                 ? Optional.empty()
@@ -72,13 +72,13 @@ class NeedsOfFirm implements AboutOrganisation {
     }
 
     /** Builds the line for the firm's own view, with the message that it was sent. */
-    private Line told(Need it) {
-        Answer answer = it.answer();
+    private Line ownViewLine(Need it) {
+        NeedAnswer needAnswer = it.answer();
         return new Line(
                 it.what(),
-                answer == null
+                needAnswer == null
                         ? withoutAnswer(it)
-                        : Stream.of(Objects.requireNonNullElse(answer.name(), ""), answer.words())
+                        : Stream.of(Objects.requireNonNullElse(needAnswer.name(), ""), needAnswer.words())
                                 .filter(words -> !words.isEmpty())
                                 .collect(Collectors.joining(": ")),
                 it.standing().name(),
@@ -92,12 +92,12 @@ class NeedsOfFirm implements AboutOrganisation {
                 : text("referral.to", it.referred().institution());
     }
 
-    private @Nullable String note(@Nullable Answer answer) {
-        if (answer == null) {
+    private @Nullable String note(@Nullable NeedAnswer needAnswer) {
+        if (needAnswer == null) {
             return null;
         }
-        Answer.Outcome outcome = answer.outcome();
-        String with = Objects.requireNonNullElse(answer.name(), answer.words());
+        NeedAnswer.Outcome outcome = needAnswer.outcome();
+        String with = Objects.requireNonNullElse(needAnswer.name(), needAnswer.words());
         return Stream.of(with, outcome == null ? "" : amounts.of(outcome.gained(), "COP"))
                 .filter(it -> !it.isEmpty())
                 .collect(Collectors.joining(" · "));

@@ -7,8 +7,8 @@ import org.hito.command.None;
 import org.hito.command.FormDataRequest;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
-import org.hito.firms.question.FirmAsks;
-import org.hito.firms.question.FirmLinks;
+import org.hito.firms.question.FirmQuestionTypes;
+import org.hito.firms.question.FirmAnswerLinks;
 import org.hito.identity.OpenToFirms;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.FormSubmission;
@@ -29,14 +29,14 @@ import org.springframework.http.HttpStatus;
         status = HttpStatus.NO_CONTENT,
         customPage = true)
 public class AnswerOwnQuestion
-        implements InputCommand<FirmLinks.Opened, FormDataRequest, None>, SubjectLoader<FirmLinks.Opened> {
+        implements InputCommand<FirmAnswerLinks.OpenedQuestion, FormDataRequest, None>, SubjectLoader<FirmAnswerLinks.OpenedQuestion> {
 
     private final OwnFirm firm;
-    private final FirmLinks links;
-    private final FirmAsks asks;
+    private final FirmAnswerLinks links;
+    private final FirmQuestionTypes asks;
     private final FormSubmission submission;
 
-    AnswerOwnQuestion(OwnFirm firm, FirmLinks links, FirmAsks asks, FormSubmission submission) {
+    AnswerOwnQuestion(OwnFirm firm, FirmAnswerLinks links, FirmQuestionTypes asks, FormSubmission submission) {
         this.firm = firm;
         this.links = links;
         this.asks = asks;
@@ -44,25 +44,25 @@ public class AnswerOwnQuestion
     }
 
     @Override
-    public FirmLinks.Opened find(Target target) {
+    public FirmAnswerLinks.OpenedQuestion find(Target target) {
         return firm.question(target.id("problem.question-not-found"));
     }
 
     @Override
-    public String page(FirmLinks.Opened question) {
+    public String page(FirmAnswerLinks.OpenedQuestion question) {
         return "/firm";
     }
 
     /** A firm finds only its own questions. */
     @Override
-    public Permission permission(FirmLinks.Opened question) {
+    public Permission permission(FirmAnswerLinks.OpenedQuestion question) {
         return Permission.granted();
     }
 
     @Override
-    public None execute(FirmLinks.Opened opened, FormDataRequest input, InputCheck check) {
-        links.tellSignedIn(
-                opened, submission.data(input, asks.of(opened.question()).form()));
+    public None execute(FirmAnswerLinks.OpenedQuestion openedQuestion, FormDataRequest input, InputCheck check) {
+        links.submitReplySignedIn(
+                openedQuestion, submission.data(input, asks.of(openedQuestion.question()).form()));
         return None.NONE;
     }
 }

@@ -3,7 +3,7 @@ package org.hito.firms.portal;
 import java.util.List;
 import java.util.UUID;
 import org.hito.firms.need.RecordNeed;
-import org.hito.firms.question.FirmLinks;
+import org.hito.firms.question.FirmAnswerLinks;
 import org.hito.identity.People;
 import org.hito.initiative.Initiative;
 import org.hito.organisation.overview.FirmProfile;
@@ -24,8 +24,8 @@ public class OwnFirm {
     private final People people;
     private final Organisations organisations;
     private final FirmProfiles profiles;
-    private final FirmLinks questions;
-    private final OwnEncounters encounters;
+    private final FirmAnswerLinks questions;
+    private final OwnFirmEvents firmEvents;
     private final RecordNeed needs;
     private final TaskForms taskForms;
     private final DeployedForms deployed;
@@ -35,8 +35,8 @@ public class OwnFirm {
             People people,
             Organisations organisations,
             FirmProfiles profiles,
-            FirmLinks questions,
-            OwnEncounters encounters,
+            FirmAnswerLinks questions,
+            OwnFirmEvents firmEvents,
             RecordNeed needs,
             TaskForms taskForms,
             DeployedForms deployed,
@@ -45,7 +45,7 @@ public class OwnFirm {
         this.organisations = organisations;
         this.profiles = profiles;
         this.questions = questions;
-        this.encounters = encounters;
+        this.firmEvents = firmEvents;
         this.needs = needs;
         this.taskForms = taskForms;
         this.deployed = deployed;
@@ -69,13 +69,13 @@ public class OwnFirm {
     }
 
     /** Returns the firm's unanswered questions. */
-    public List<FirmLinks.Opened> questions() {
+    public List<FirmAnswerLinks.OpenedQuestion> questions() {
         return questions.waiting(id());
     }
 
     /** Returns the current and upcoming events to which the firm is invited, with its replies. */
-    public List<OwnEncounter> encounters() {
-        return encounters.of(id());
+    public List<OwnFirmEvent> firmEvents() {
+        return firmEvents.of(id());
     }
 
     /** Returns the initiatives in which the firm takes part and can state a need. */
@@ -101,11 +101,11 @@ public class OwnFirm {
                 deployed.latest(RecordNeed.FORM), RecordNeed.OF_ITSELF, json.createObjectNode(), new Topic(null, null));
     }
 
-    public FirmLinks.Opened question(UUID id) {
+    public FirmAnswerLinks.OpenedQuestion question(UUID id) {
         return questions.ofFirm(id, id());
     }
 
-    public TaskForms.Handed handed(FirmLinks.Opened opened) {
-        return questions.handed(opened);
+    public TaskForms.Handed form(FirmAnswerLinks.OpenedQuestion openedQuestion) {
+        return questions.form(openedQuestion);
     }
 }

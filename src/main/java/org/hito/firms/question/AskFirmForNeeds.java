@@ -19,14 +19,14 @@ import org.springframework.http.HttpStatus;
         status = HttpStatus.CREATED,
         back = "/initiatives/{id}/needs",
         errors = CommandRoute.Errors.NONE)
-public class AskFirmForNeeds implements InputCommand<Initiative, SentFirm, FirmQuestion> {
+public class AskFirmForNeeds implements InputCommand<Initiative, AskFirmForNeedsRequest, FirmQuestion> {
 
     private static final int MAX_ID_LENGTH = 100;
 
-    private final AskFirm ask;
+    private final FirmQuestionSender ask;
     private final TeamAccess team;
 
-    AskFirmForNeeds(AskFirm ask, TeamAccess team) {
+    AskFirmForNeeds(FirmQuestionSender ask, TeamAccess team) {
         this.ask = ask;
         this.team = team;
     }
@@ -37,10 +37,10 @@ public class AskFirmForNeeds implements InputCommand<Initiative, SentFirm, FirmQ
     }
 
     @Override
-    public FirmQuestion execute(Initiative initiative, SentFirm input, InputCheck check) {
+    public FirmQuestion execute(Initiative initiative, AskFirmForNeedsRequest input, InputCheck check) {
         String firm = check.text("firm", input.firm(), MAX_ID_LENGTH);
         check.validate();
-        return ask.needs(initiative.id(), Ids.of(firm, "problem.actor-not-found"));
+        return ask.askForNeeds(initiative.id(), Ids.of(firm, "problem.actor-not-found"));
     }
 
     @Override

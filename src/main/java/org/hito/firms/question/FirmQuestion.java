@@ -19,7 +19,7 @@ public record FirmQuestion(
         UUID id,
         UUID initiative,
         Need.Firm firm,
-        Asked about,
+        FirmQuestionKind about,
         @Nullable UUID answer,
         @Nullable UUID encounter,
         @Nullable UUID subject,

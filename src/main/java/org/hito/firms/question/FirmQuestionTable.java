@@ -68,7 +68,7 @@ class FirmQuestionTable {
 
     private record All(Set<UUID> ids) {}
 
-    Optional<FirmQuestion> behind(String secret) {
+    Optional<FirmQuestion> findBySecret(String secret) {
         return jdbc.sql(SELECT + " WHERE q.hash = ?")
                 .param(SecretToken.hash(secret))
                 .query(ROW)
@@ -92,7 +92,7 @@ class FirmQuestionTable {
     }
 
     /** Returns a firm's questions about events, answered or not, newest first. */
-    List<FirmQuestion> aboutEncounters(UUID organisation) {
+    List<FirmQuestion> aboutFirmEvents(UUID organisation) {
         return jdbc.sql(SELECT + " WHERE q.organisation = ? AND q.encounter IS NOT NULL ORDER BY q.asked_at DESC, q.id")
                 .param(organisation)
                 .query(ROW)
@@ -108,7 +108,7 @@ class FirmQuestionTable {
     }
 
     /** Returns all questions about another subject, newest first. */
-    List<FirmQuestion> on(UUID subject) {
+    List<FirmQuestion> aboutSubject(UUID subject) {
         return jdbc.sql(SELECT + " WHERE q.subject = ? ORDER BY q.asked_at DESC, q.id")
                 .param(subject)
                 .query(ROW)
@@ -116,7 +116,7 @@ class FirmQuestionTable {
     }
 
     /** Includes closed questions. */
-    List<FirmQuestion> aboutEncounter(UUID encounter) {
+    List<FirmQuestion> aboutFirmEvent(UUID encounter) {
         return jdbc.sql(SELECT + " WHERE q.encounter = ?")
                 .param(encounter)
                 .query(ROW)

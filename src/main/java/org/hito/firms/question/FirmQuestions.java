@@ -40,7 +40,7 @@ public class FirmQuestions {
 
     /** Loads the question of a task to call. The task list has already checked access. */
     public FirmQuestion ofTask(UUID id) {
-        return table.find(id).orElseThrow(FirmQuestions::unknown);
+        return table.find(id).orElseThrow(FirmQuestions::notFound);
     }
 
     /** The same for several tasks. */
@@ -50,13 +50,13 @@ public class FirmQuestions {
 
     /** Closes a question whose task was completed. */
     @Transactional(propagation = Propagation.MANDATORY)
-    public void settled(UUID id) {
+    public void close(UUID id) {
         table.close(id, clock.instant());
     }
 
     /** Closes the outcome question of an answer, because the team learned the outcome another way. */
     @Transactional(propagation = Propagation.MANDATORY)
-    public void overtaken(UUID answer) {
+    public void closeOutcomeQuestion(UUID answer) {
         table.ofAnswer(answer)
                 .filter(it -> table.close(it.id(), clock.instant()))
                 .ifPresent(calls::stop);
@@ -69,22 +69,22 @@ public class FirmQuestions {
 
     /** Returns the open questions about a charge. */
     public List<FirmQuestion> openOn(UUID subject) {
-        return table.on(subject).stream().filter(it -> it.closedAt() == null).toList();
+        return table.aboutSubject(subject).stream().filter(it -> it.closedAt() == null).toList();
     }
 
     /** Returns all questions about a charge, newest first. The caller has checked access to the charge. */
     public List<FirmQuestion> allOn(UUID subject) {
-        return table.on(subject);
+        return table.aboutSubject(subject);
     }
 
     /** Returns when the firm was last mailed about a need. The caller has checked access to the need. */
-    public Optional<Instant> writtenOn(UUID subject) {
-        return table.on(subject).stream().map(FirmQuestion::askedAt).findFirst();
+    public Optional<Instant> lastSentAt(UUID subject) {
+        return table.aboutSubject(subject).stream().map(FirmQuestion::askedAt).findFirst();
     }
 
     /** Closes the open questions about a subject and ends their tasks. */
     @Transactional(propagation = Propagation.MANDATORY)
-    public void droppedOn(UUID subject) {
+    public void cancelAboutSubject(UUID subject) {
         openOn(subject).forEach(it -> {
             table.close(it.id(), clock.instant());
             calls.stop(it);
@@ -93,19 +93,19 @@ public class FirmQuestions {
 
     /** Closes one firm's open questions about an event. */
     @Transactional(propagation = Propagation.MANDATORY)
-    public List<FirmQuestion> dropped(UUID encounter, UUID firm) {
-        return dropped(table.openAbout(encounter).stream()
+    public List<FirmQuestion> cancelAboutEvent(UUID encounter, UUID firm) {
+        return cancelAboutEvent(table.openAbout(encounter).stream()
                 .filter(it -> it.firm().id().equals(firm))
                 .toList());
     }
 
     /** Closes and returns the open questions about a firm event. Their links still show the current state. */
     @Transactional(propagation = Propagation.MANDATORY)
-    public List<FirmQuestion> dropped(UUID encounter) {
-        return dropped(table.openAbout(encounter));
+    public List<FirmQuestion> cancelAboutEvent(UUID encounter) {
+        return cancelAboutEvent(table.openAbout(encounter));
     }
 
-    private List<FirmQuestion> dropped(List<FirmQuestion> open) {
+    private List<FirmQuestion> cancelAboutEvent(List<FirmQuestion> open) {
         open.forEach(it -> {
             table.close(it.id(), clock.instant());
             calls.stop(it);
@@ -122,7 +122,7 @@ public class FirmQuestions {
         });
     }
 
-    private static NotFound unknown() {
+    private static NotFound notFound() {
         return new NotFound("problem.question-not-found");
     }
 }

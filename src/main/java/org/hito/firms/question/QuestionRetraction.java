@@ -36,8 +36,8 @@ public class QuestionRetraction {
 
     /** The rows stay, because they are parts of the event and are annulled with it. */
     @Transactional(propagation = Propagation.MANDATORY)
-    public void ofEncounter(UUID encounter) {
-        table.aboutEncounter(encounter).forEach(this::retract);
+    public void ofFirmEvent(UUID encounter) {
+        table.aboutFirmEvent(encounter).forEach(this::retract);
     }
 
     void retract(FirmQuestion question) {
@@ -53,7 +53,7 @@ public class QuestionRetraction {
     private boolean linksTo(String text, FirmQuestion question) {
         return LINK.matcher(text)
                 .results()
-                .flatMap(it -> table.behind(it.group(1)).stream())
+                .flatMap(it -> table.findBySecret(it.group(1)).stream())
                 .anyMatch(it -> it.id().equals(question.id()));
     }
 }

@@ -5,7 +5,7 @@ import java.util.Objects;
 import org.hito.command.CommandRoute;
 import org.hito.command.None;
 import org.hito.firms.need.AnswerKind;
-import org.hito.firms.need.KeepOutcome;
+import org.hito.firms.need.NeedOutcomeRecorder;
 import org.hito.firms.need.Need;
 import org.hito.firms.need.Needs;
 import org.hito.initiative.TeamAccess;
@@ -35,11 +35,11 @@ public class RecordOutcome implements FormCommand<Need, None> {
     /** Hides the question whether the firm was reached, which only a call needs. */
     static final FormPrefill TOLD = new FormPrefill(null, Map.of(), Map.of("reached", "=true"));
 
-    private final KeepOutcome keep;
+    private final NeedOutcomeRecorder keep;
     private final FirmQuestions questions;
     private final TeamAccess team;
 
-    RecordOutcome(KeepOutcome keep, FirmQuestions questions, TeamAccess team) {
+    RecordOutcome(NeedOutcomeRecorder keep, FirmQuestions questions, TeamAccess team) {
         this.keep = keep;
         this.questions = questions;
         this.team = team;
@@ -47,12 +47,12 @@ public class RecordOutcome implements FormCommand<Need, None> {
 
     @Override
     public Permission permission(Need need) {
-        var answer = need.answer();
+        var needAnswer = need.answer();
         return team.permission(need.initiative())
                 .unless(
-                        answer == null || answer.kind() == AnswerKind.NOTHING,
+                        needAnswer == null || needAnswer.kind() == AnswerKind.NOTHING,
                         () -> new StateMoved("problem.need-unanswered"))
-                .unless(answer != null && answer.outcome() != null, () -> StateMoved.slip("problem.outcome-told"));
+                .unless(needAnswer != null && needAnswer.outcome() != null, () -> StateMoved.slip("problem.outcome-told"));
     }
 
     @Override
@@ -68,7 +68,7 @@ public class RecordOutcome implements FormCommand<Need, None> {
     @Override
     public None execute(Need need, FormInput input) {
         told(need, input.validate(RecordOutcomeForm.class));
-        questions.overtaken(Objects.requireNonNull(need.answer()).id());
+        questions.closeOutcomeQuestion(Objects.requireNonNull(need.answer()).id());
         return None.NONE;
     }
 

@@ -36,8 +36,8 @@ class ReferralsOfFirm implements AboutOrganisation {
     }
 
     @Override
-    public Optional<Section> toItself(Organisation organisation) {
-        return section(needs.ofItself(organisation.id()), false);
+    public Optional<Section> selfServiceSection(Organisation organisation) {
+        return section(needs.allOfFirm(organisation.id()), false);
     }
 
     private Optional<Section> section(List<Need> readable, boolean linked) {

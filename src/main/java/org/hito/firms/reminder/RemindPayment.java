@@ -17,9 +17,9 @@ import org.hito.finance.receivable.ChargeList;
 import org.hito.finance.receivable.ChargeSettled;
 import org.hito.finance.receivable.PromisePayment;
 import org.hito.firms.need.Need;
-import org.hito.firms.question.AskFirm;
-import org.hito.firms.question.Asked;
-import org.hito.firms.question.FirmAsk;
+import org.hito.firms.question.FirmQuestionSender;
+import org.hito.firms.question.FirmQuestionKind;
+import org.hito.firms.question.FirmQuestionType;
 import org.hito.firms.question.FirmQuestion;
 import org.hito.firms.question.FirmQuestions;
 import org.hito.firms.question.FirmReply;
@@ -47,13 +47,13 @@ import org.springframework.transaction.annotation.Transactional;
         page = "/charges/{id}/reminders",
         operation = "reminder_remind",
         status = HttpStatus.CREATED)
-public class RemindPayment implements ButtonCommand<Charge, FirmQuestion>, SubjectLoader<Charge>, FirmAsk {
+public class RemindPayment implements ButtonCommand<Charge, FirmQuestion>, SubjectLoader<Charge>, FirmQuestionType {
 
     private static final FormPrefill BY_ITSELF = new FormPrefill(null, Map.of(), Map.of("reached", "=true"));
 
     private final ChargeList charges;
     private final PromisePayment promise;
-    private final AskFirm ask;
+    private final FirmQuestionSender ask;
     private final FirmQuestions questions;
     private final CommunityCalendar calendar;
     private final Amounts amounts;
@@ -64,7 +64,7 @@ public class RemindPayment implements ButtonCommand<Charge, FirmQuestion>, Subje
     RemindPayment(
             ChargeList charges,
             PromisePayment promise,
-            AskFirm ask,
+            FirmQuestionSender ask,
             FirmQuestions questions,
             CommunityCalendar calendar,
             Amounts amounts,
@@ -114,17 +114,17 @@ public class RemindPayment implements ButtonCommand<Charge, FirmQuestion>, Subje
 
     /** Sends an automatic reminder, which replaces an unanswered one. */
     @Transactional(propagation = Propagation.MANDATORY)
-    void again(UUID id) {
-        questions.droppedOn(id);
+    void sendAutomatic(UUID id) {
+        questions.cancelAboutSubject(id);
         ask(charges.findUnchecked(id));
     }
 
     private FirmQuestion ask(Charge charge) {
-        return ask.on(
+        return ask.askAboutSubject(
                 charge.id(),
                 charge.initiative(),
                 new Need.Firm(charge.organisation(), charge.firm()),
-                Asked.PAYMENT,
+                FirmQuestionKind.PAYMENT,
                 Map.of(
                         "service",
                         charge.serviceName(),
@@ -140,12 +140,12 @@ public class RemindPayment implements ButtonCommand<Charge, FirmQuestion>, Subje
     @EventListener
     @Transactional(propagation = Propagation.MANDATORY)
     public void on(ChargeSettled event) {
-        questions.droppedOn(event.charge());
+        questions.cancelAboutSubject(event.charge());
     }
 
     @Override
-    public Asked about() {
-        return Asked.PAYMENT;
+    public FirmQuestionKind kind() {
+        return FirmQuestionKind.PAYMENT;
     }
 
     @Override
@@ -159,11 +159,11 @@ public class RemindPayment implements ButtonCommand<Charge, FirmQuestion>, Subje
     }
 
     @Override
-    public List<Told> told(FirmQuestion question) {
+    public List<ContextLine> context(FirmQuestion question) {
         Charge it = charge(question);
         return List.of(
-                new Told(text("reminder.for"), it.serviceName() + ", " + moments.day(it.day()), "/charges/" + it.id()),
-                new Told(
+                new ContextLine(text("reminder.for"), it.serviceName() + ", " + moments.day(it.day()), "/charges/" + it.id()),
+                new ContextLine(
                         text("reminder.left"),
                         text("reminder.left.until", amounts.of(it.left(), it.currency()), moments.day(it.payBy())),
                         null));
@@ -190,19 +190,19 @@ public class RemindPayment implements ButtonCommand<Charge, FirmQuestion>, Subje
     }
 
     @Override
-    public boolean known(FirmQuestion question) {
+    public boolean alreadyAnswered(FirmQuestion question) {
         Charge it = charge(question);
         return it.settled() || it.writtenOff();
     }
 
     @Override
-    public void take(FirmQuestion question, FirmReply reply) {
-        told(question, reply.as(TellPaymentForm.class));
+    public void saveReply(FirmQuestion question, FirmReply reply) {
+        context(question, reply.as(TellPaymentForm.class));
     }
 
     /** Records the payment date that the firm promised, by link or by phone. */
     @Transactional(propagation = Propagation.MANDATORY)
-    public void told(FirmQuestion question, TellPaymentForm form) {
+    public void context(FirmQuestion question, TellPaymentForm form) {
         promise.save(charge(question), Objects.requireNonNull(form.payOn()), form.words());
     }
 

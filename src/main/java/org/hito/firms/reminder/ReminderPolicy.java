@@ -22,7 +22,7 @@ class ReminderPolicy {
     private final LongSupplier after;
 
     @Autowired
-    ReminderPolicy(RemindBefore before, RemindAfter after) {
+    ReminderPolicy(ReminderDaysBeforeDue before, ReminderDaysAfterDue after) {
         this(before::number, after::number);
     }
 
@@ -42,13 +42,13 @@ class ReminderPolicy {
     }
 
     /** No reminder is due if the team has already reminded the firm, or before the date that the firm promised. */
-    boolean due(Owed it, LocalDate today) {
+    boolean due(UnpaidCharge it, LocalDate today) {
         return !it.toCall()
                 && (it.promised() == null || it.promised().isBefore(today))
                 && (beforehand(it, today) || afterwards(it, today));
     }
 
-    private boolean beforehand(Owed it, LocalDate today) {
+    private boolean beforehand(UnpaidCharge it, LocalDate today) {
         LocalDate begin = it.payBy().minusDays(before.getAsLong());
         return before.getAsLong() > 0
                 && !today.isBefore(begin)
@@ -57,7 +57,7 @@ class ReminderPolicy {
                 && (it.heard() == null || it.heard().isBefore(begin));
     }
 
-    private boolean afterwards(Owed it, LocalDate today) {
+    private boolean afterwards(UnpaidCharge it, LocalDate today) {
         LocalDate known = it.knownSince().isAfter(it.expected()) ? it.knownSince() : it.expected();
         return after.getAsLong() > 0
                 && !today.isBefore(known.plusDays(after.getAsLong()))

@@ -62,12 +62,12 @@ public class DeliverService
     private final TeamAccess access;
     private final ServiceTable services;
     private final DeliveryTable deliveries;
-    private final OnceInAWindow window;
-    private final FirmChoice choice;
+    private final FreeServiceLimit window;
+    private final DeliveryFirmOptions choice;
     private final Participation participation;
     private final PriceTerms terms;
     private final Organisations organisations;
-    private final ServiceTrail trail;
+    private final ServiceAuditWriter auditLog;
     private final CurrentActor currentActor;
     private final CommunityCalendar calendar;
     private final Clock clock;
@@ -77,12 +77,12 @@ public class DeliverService
             TeamAccess access,
             ServiceTable services,
             DeliveryTable deliveries,
-            OnceInAWindow window,
-            FirmChoice choice,
+            FreeServiceLimit window,
+            DeliveryFirmOptions choice,
             Participation participation,
             PriceTerms terms,
             Organisations organisations,
-            ServiceTrail trail,
+            ServiceAuditWriter auditLog,
             CurrentActor currentActor,
             CommunityCalendar calendar,
             Clock clock,
@@ -95,7 +95,7 @@ public class DeliverService
         this.participation = participation;
         this.terms = terms;
         this.organisations = organisations;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.currentActor = currentActor;
         this.calendar = calendar;
         this.clock = clock;
@@ -233,7 +233,7 @@ public class DeliverService
                 clock.instant(),
                 PriceTerms.of(service, form.day(), form.payBy()));
         deliveries.add(delivery);
-        trail.delivered(service, delivery, input.evidence());
+        auditLog.delivered(service, delivery, input.evidence());
         return delivery;
     }
 

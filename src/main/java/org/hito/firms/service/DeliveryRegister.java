@@ -36,8 +36,8 @@ class DeliveryRegister {
 
     private final Services services;
     private final DeliveryTable deliveries;
-    private final OnceInAWindow window;
-    private final FirmChoice choice;
+    private final FreeServiceLimit window;
+    private final DeliveryFirmOptions choice;
     private final Participation participation;
     private final MoneyChanges money;
     private final DirectorMoneyNotifier director;
@@ -48,8 +48,8 @@ class DeliveryRegister {
     DeliveryRegister(
             Services services,
             DeliveryTable deliveries,
-            OnceInAWindow window,
-            FirmChoice choice,
+            FreeServiceLimit window,
+            DeliveryFirmOptions choice,
             Participation participation,
             MoneyChanges money,
             DirectorMoneyNotifier director,

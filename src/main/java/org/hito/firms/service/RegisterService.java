@@ -34,14 +34,14 @@ public class RegisterService implements FormCommand<OwnInitiatives, ClusterServi
 
     private final TeamAccess access;
     private final ServiceTable table;
-    private final ServiceTrail trail;
+    private final ServiceAuditWriter auditLog;
     private final Clock clock;
     private final JsonMapper json;
 
-    RegisterService(TeamAccess access, ServiceTable table, ServiceTrail trail, Clock clock, JsonMapper json) {
+    RegisterService(TeamAccess access, ServiceTable table, ServiceAuditWriter auditLog, Clock clock, JsonMapper json) {
         this.access = access;
         this.table = table;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.clock = clock;
         this.json = json;
     }
@@ -74,7 +74,7 @@ public class RegisterService implements FormCommand<OwnInitiatives, ClusterServi
                 form.description().strip(),
                 clock.instant());
         ClusterService made = table.find(id).orElseThrow();
-        trail.registered(made);
+        auditLog.registered(made);
         return made;
     }
 

@@ -44,18 +44,18 @@ import org.springframework.transaction.annotation.Transactional;
         status = HttpStatus.CREATED,
         notice = "delivery.override.asked",
         errors = CommandRoute.Errors.NONE)
-public class RequestOverride implements InputCommand<ClusterService, SentOverride, ServiceOverride> {
+public class RequestOverride implements InputCommand<ClusterService, ServiceOverrideRequest, ServiceOverride> {
 
     private static final List<String> TEAM = List.of("director", "professional");
 
     private final DeliveryTable deliveries;
     private final OverrideTable overrides;
-    private final OnceInAWindow window;
+    private final FreeServiceLimit window;
     private final TeamAccess access;
     private final Initiatives initiatives;
     private final PutToVote council;
     private final SupersededDecisions supersededDecisions;
-    private final ServiceTrail trail;
+    private final ServiceAuditWriter auditLog;
     private final Notices notices;
     private final CurrentActor currentActor;
     private final Moments moments;
@@ -65,12 +65,12 @@ public class RequestOverride implements InputCommand<ClusterService, SentOverrid
     RequestOverride(
             DeliveryTable deliveries,
             OverrideTable overrides,
-            OnceInAWindow window,
+            FreeServiceLimit window,
             TeamAccess access,
             Initiatives initiatives,
             PutToVote council,
             SupersededDecisions supersededDecisions,
-            ServiceTrail trail,
+            ServiceAuditWriter auditLog,
             Notices notices,
             CurrentActor currentActor,
             Moments moments,
@@ -83,7 +83,7 @@ public class RequestOverride implements InputCommand<ClusterService, SentOverrid
         this.initiatives = initiatives;
         this.council = council;
         this.supersededDecisions = supersededDecisions;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.notices = notices;
         this.currentActor = currentActor;
         this.moments = moments;
@@ -97,9 +97,9 @@ public class RequestOverride implements InputCommand<ClusterService, SentOverrid
     }
 
     @Override
-    public ServiceOverride execute(ClusterService service, SentOverride input, InputCheck check) {
-        UUID firm = Ids.find(check.text("firm", input.firm(), SentOverride.LONGEST_ID))
-                .orElse(SentOverride.NOBODY);
+    public ServiceOverride execute(ClusterService service, ServiceOverrideRequest input, InputCheck check) {
+        UUID firm = Ids.find(check.text("firm", input.firm(), ServiceOverrideRequest.LONGEST_ID))
+                .orElse(ServiceOverrideRequest.NOBODY);
         String grounds = check.grounds(input.grounds());
         check.validate();
         if (!deliveries.lockFirm(firm)) {
@@ -110,7 +110,7 @@ public class RequestOverride implements InputCommand<ClusterService, SentOverrid
         }
         ServiceDelivery earlier = Optional.of(service)
                 .filter(ClusterService::free)
-                .flatMap(it -> window.inTheWay(firm, it.line(), moments.today()))
+                .flatMap(it -> window.blockingDelivery(firm, it.line(), moments.today()))
                 .orElseThrow(() -> StateMoved.slip("problem.nothing-in-the-way"));
         if (overrides.usable(service.id(), firm).isPresent()) {
             throw StateMoved.slip("problem.override-granted");
@@ -126,7 +126,7 @@ public class RequestOverride implements InputCommand<ClusterService, SentOverrid
         } catch (DuplicateKeyException pending) {
             throw StateMoved.slip("problem.override-pending");
         }
-        trail.asked(service, earlier, item.toString(), grounds);
+        auditLog.overrideRequested(service, earlier, item.toString(), grounds);
         return overrides.find(id).orElseThrow();
     }
 
@@ -163,15 +163,15 @@ public class RequestOverride implements InputCommand<ClusterService, SentOverrid
     @Transactional(propagation = Propagation.MANDATORY)
     void decided(RoundClosed event) {
         if (event.kind() == ItemKind.STRATEGIC) {
-            asked(event.item()).ifPresent(it -> decided(it, event));
+            findRequest(event.item()).ifPresent(it -> decided(it, event));
         }
     }
 
     /** Finds the request behind a matter or behind one that it supersedes, so that the body's latest decision counts. */
-    private Optional<ServiceOverride> asked(UUID item) {
+    private Optional<ServiceOverride> findRequest(UUID item) {
         return overrides.ofItem(item).or(() -> Optional.ofNullable(
                         supersededDecisions.of(List.of(item)).earlier().get(item))
-                .flatMap(it -> asked(it.item())));
+                .flatMap(it -> findRequest(it.item())));
     }
 
     /** An exception that a delivery has already used stays granted. */
@@ -186,7 +186,7 @@ public class RequestOverride implements InputCommand<ClusterService, SentOverrid
                         ? ServiceOverride.Status.GRANTED
                         : ServiceOverride.Status.REFUSED;
         overrides.decide(override.id(), status, event.round(), event.at());
-        trail.decided(override, status);
+        auditLog.decided(override, status);
         notices.put(
                 TEAM.stream().map(it -> Notices.key(it, override.initiative())).toList(),
                 "actor.service-override-" + status.name().toLowerCase(Locale.ROOT),

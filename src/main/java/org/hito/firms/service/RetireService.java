@@ -25,13 +25,13 @@ public class RetireService implements InputCommand<ClusterService, ReasonRequest
 
     private final ServiceTable table;
     private final TeamAccess team;
-    private final ServiceTrail trail;
+    private final ServiceAuditWriter auditLog;
     private final Clock clock;
 
-    RetireService(ServiceTable table, TeamAccess team, ServiceTrail trail, Clock clock) {
+    RetireService(ServiceTable table, TeamAccess team, ServiceAuditWriter auditLog, Clock clock) {
         this.table = table;
         this.team = team;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.clock = clock;
     }
 
@@ -52,7 +52,7 @@ public class RetireService implements InputCommand<ClusterService, ReasonRequest
         check.validate();
         Instant now = clock.instant();
         table.retire(service.id(), now);
-        trail.retired(service, grounds, now);
+        auditLog.retired(service, grounds, now);
         return None.NONE;
     }
 }

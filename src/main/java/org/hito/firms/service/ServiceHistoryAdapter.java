@@ -21,7 +21,7 @@ class ServiceHistoryAdapter implements ServiceHistory {
     @Override
     public PageOf<Line> deliveries(UUID organisation, @Nullable String after) {
         PageOf<ServiceDelivery> page =
-                services.deliveries(new Services.Given(null, null, organisation, null), after, PageLimit.DEFAULT);
+                services.deliveries(new Services.DeliveryFilter(null, null, organisation, null), after, PageLimit.DEFAULT);
         return new PageOf<>(page.items().stream().map(this::line).toList(), page.next());
     }
 

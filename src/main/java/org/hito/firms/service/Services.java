@@ -48,20 +48,20 @@ public class Services implements SubjectLoader<ClusterService> {
     public record Filter(@Nullable UUID initiative, @Nullable ServiceLine line, @Nullable Charging charging) {}
 
     /** Null components do not filter. */
-    public record Given(
+    public record DeliveryFilter(
             @Nullable UUID initiative, @Nullable UUID service, @Nullable UUID firm, @Nullable ServiceLine line) {}
 
     /** Sorted by name. */
     public PageOf<ClusterService> page(Filter filter, @Nullable String after, int limit) {
         List<ClusterService> rows = services.page(
-                new ServiceTable.Filter(seen(filter.initiative()), filter.line(), filter.charging()),
+                new ServiceTable.Filter(visibleInitiatives(filter.initiative()), filter.line(), filter.charging()),
                 Cursor.parse(after, 1),
                 limit + 1);
         return PageOf.cut(rows, limit, it -> Cursor.of(it.id()));
     }
 
     /** The newest first. */
-    public PageOf<ServiceDelivery> deliveries(Given filter, @Nullable String after, int limit) {
+    public PageOf<ServiceDelivery> deliveries(DeliveryFilter filter, @Nullable String after, int limit) {
         List<ServiceDelivery> rows = deliveries.page(
                 new DeliveryTable.Filter(filter.initiative(), filter.service(), filter.firm(), filter.line()),
                 Cursor.parse(after, 2),
@@ -71,7 +71,7 @@ public class Services implements SubjectLoader<ClusterService> {
 
     /** The newest first. */
     public PageOf<ServiceOverride> overrides(@Nullable UUID initiative, @Nullable String after, int limit) {
-        List<ServiceOverride> rows = overrides.page(seen(initiative), Cursor.parse(after, 2), limit + 1);
+        List<ServiceOverride> rows = overrides.page(visibleInitiatives(initiative), Cursor.parse(after, 2), limit + 1);
         return PageOf.cut(rows, limit, it -> Cursor.of(it.requestedAt(), it.id()));
     }
 
@@ -81,7 +81,7 @@ public class Services implements SubjectLoader<ClusterService> {
      * @param initiative null for all that the user sees
      */
     public SqlSource<ClusterService> source(@Nullable UUID initiative) {
-        return services.source(seen(initiative));
+        return services.source(visibleInitiatives(initiative));
     }
 
     /** For the page of a service, the newest first. */
@@ -90,20 +90,20 @@ public class Services implements SubjectLoader<ClusterService> {
     }
 
     public ClusterService get(UUID id) {
-        return past.there("cluster_service", id, () -> known(id));
+        return past.there("cluster_service", id, () -> loadService(id));
     }
 
-    private ClusterService known(UUID id) {
+    private ClusterService loadService(UUID id) {
         ClusterService service = services.find(id).orElseThrow(() -> new NotFound(SERVICE));
         access.mustSee(service.initiative(), SERVICE);
         return service;
     }
 
     public ServiceDelivery delivery(UUID id) {
-        return past.there("service_delivery", id, () -> given(id));
+        return past.there("service_delivery", id, () -> loadDelivery(id));
     }
 
-    private ServiceDelivery given(UUID id) {
+    private ServiceDelivery loadDelivery(UUID id) {
         ServiceDelivery delivery = deliveries.find(id).orElseThrow(() -> new NotFound(DELIVERY));
         access.mustSee(delivery.initiative(), DELIVERY);
         if (delivery.price() != null && !access.readsConfidential(delivery.initiative())) {
@@ -113,10 +113,10 @@ public class Services implements SubjectLoader<ClusterService> {
     }
 
     public ServiceOverride override(UUID id) {
-        return past.there("service_override", id, () -> asked(id));
+        return past.there("service_override", id, () -> loadOverride(id));
     }
 
-    private ServiceOverride asked(UUID id) {
+    private ServiceOverride loadOverride(UUID id) {
         ServiceOverride override = overrides.find(id).orElseThrow(() -> new NotFound(OVERRIDE));
         access.mustSee(override.initiative(), OVERRIDE);
         return override;
@@ -137,7 +137,7 @@ public class Services implements SubjectLoader<ClusterService> {
         return "/services/" + service.id();
     }
 
-    private List<UUID> seen(@Nullable UUID only) {
+    private List<UUID> visibleInitiatives(@Nullable UUID only) {
         return initiatives.visible().stream()
                 .filter(it -> only == null || it.equals(only))
                 .toList();

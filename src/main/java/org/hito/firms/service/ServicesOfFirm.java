@@ -23,7 +23,7 @@ class ServicesOfFirm implements AboutOrganisation {
     }
 
     @Override
-    public Optional<Section> toItself(Organisation organisation) {
+    public Optional<Section> selfServiceSection(Organisation organisation) {
         List<ServiceDelivery> got = deliveries.ofFirm(organisation.id());
         return got.isEmpty()
                 ? Optional.empty()

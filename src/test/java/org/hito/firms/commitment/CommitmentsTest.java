@@ -57,20 +57,20 @@ class CommitmentsTest {
     void the_director_is_asked_once_about_all_of_them() {
         Stage stage = scene.registered();
         commit(stage, CommitmentKind.TIME, CommitmentKind.MONEY);
-        checks.ask();
+        checks.startDueChecks();
         assertThat(scene.waiting(stage)).doesNotContain(TASK);
         assertThat(standings(stage)).containsOnly("RUNNING");
 
         clock.advance(Duration.ofDays(40));
         assertThat(standings(stage)).containsOnly("TO_TELL");
-        checks.ask();
-        checks.ask();
+        checks.startDueChecks();
+        checks.startDueChecks();
         assertThat(scene.waiting(stage)).containsOnlyOnce(TASK);
 
         scene.workOn(stage, TASK);
 
         assertThat(standings(stage)).containsExactly("KEPT", "KEPT");
-        checks.ask();
+        checks.startDueChecks();
         assertThat(scene.waiting(stage)).doesNotContain(TASK);
         assertThat(scene.trail(stage)).contains("business.commitment-kept");
     }
@@ -80,7 +80,7 @@ class CommitmentsTest {
         Stage stage = scene.registered();
         commit(stage, CommitmentKind.TIME);
         clock.advance(Duration.ofDays(40));
-        checks.ask();
+        checks.startDueChecks();
         String all = "/api/initiatives/" + stage.initiative() + "/commitments";
         String path = "/api/commitments/" + JsonPath.read(send(200, stage, get(all), null), "$.items[0].id");
 

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.hito.firms.event.MeetingPolicy.Firm;
-import org.hito.firms.event.MeetingPolicy.Open;
+import org.hito.firms.event.MeetingPolicy.OpenNeed;
 import org.hito.firms.event.MeetingPolicy.Proposal;
 import org.hito.firms.event.MeetingPolicy.Reason;
 import org.hito.firms.need.NeedArea;
@@ -24,7 +24,7 @@ class MeetingPolicyTest {
     @Test
     void whoSellsMeetsWhoBuysAndWhoNeedsMeetsWhoHas() {
         Firm needy = new Firm(
-                UUID.randomUUID(), ChainLink.FINAL_GOODS, List.of(new Open("Vender en Panamá", NeedArea.MARKETS)));
+                UUID.randomUUID(), ChainLink.FINAL_GOODS, List.of(new OpenNeed("Vender en Panamá", NeedArea.MARKETS)));
 
         List<Proposal> proposed = MeetingPolicy.propose(List.of(weaver, spinner, shop, needy), Map.of());
 

@@ -6,7 +6,7 @@ import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.firms.leaving.FirmEvent.Kind;
+import org.hito.firms.leaving.EngagementSignal.Kind;
 import org.junit.jupiter.api.Test;
 
 class LeavingPolicyTest {
@@ -32,8 +32,8 @@ class LeavingPolicyTest {
 
     @Test
     void two_refusals_are_a_reason_and_one_is_none() {
-        FirmEvent first = event(Kind.SAID_NO, TODAY.minusMonths(5));
-        FirmEvent second = event(Kind.SAID_NO, TODAY.minusMonths(1));
+        EngagementSignal first = event(Kind.SAID_NO, TODAY.minusMonths(5));
+        EngagementSignal second = event(Kind.SAID_NO, TODAY.minusMonths(1));
 
         assertThat(reasons(TODAY.minusMonths(6), first)).isEmpty();
         assertThat(reasons(TODAY.minusMonths(6), second, first))
@@ -42,18 +42,18 @@ class LeavingPolicyTest {
 
     @Test
     void the_last_word_of_a_firm_counts() {
-        FirmEvent bad = event(Kind.DISCONTENT, TODAY.minusMonths(3));
+        EngagementSignal bad = event(Kind.DISCONTENT, TODAY.minusMonths(3));
 
         assertThat(reasons(TODAY.minusMonths(6), bad)).containsOnlyKeys(LeavingReason.DISCONTENT);
         assertThat(reasons(TODAY.minusMonths(6), bad, event(Kind.CONTENT, TODAY)))
                 .isEmpty();
     }
 
-    private static Map<LeavingReason, LocalDate> reasons(LocalDate since, FirmEvent... events) {
+    private static Map<LeavingReason, LocalDate> reasons(LocalDate since, EngagementSignal... events) {
         return LeavingPolicy.reasons(since, Arrays.asList(events), TODAY);
     }
 
-    private static FirmEvent event(Kind kind, LocalDate day) {
-        return new FirmEvent(FIRM, kind, day);
+    private static EngagementSignal event(Kind kind, LocalDate day) {
+        return new EngagementSignal(FIRM, kind, day);
     }
 }

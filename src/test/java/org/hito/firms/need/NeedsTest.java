@@ -142,7 +142,7 @@ class NeedsTest {
         String name = "Hilos " + UUID.randomUUID();
         firm(stage, name);
         String all = "/api/initiatives/" + stage.initiative() + "/needs";
-        List<PhaseNeeds.Named> form = List.of(named("Sobra", name), named("Credito", "Ana Ruiz"));
+        List<PhaseNeeds.NeedRow> form = List.of(named("Sobra", name), named("Credito", "Ana Ruiz"));
         tell(stage, form);
         String first = send(200, stage, get(all), null);
         List<String> annulled = JsonPath.read(first, "$.items[?(@.what == 'Sobra')].id");
@@ -163,12 +163,12 @@ class NeedsTest {
                 .containsExactlyInAnyOrder("Sobra", "Crédito");
     }
 
-    private static PhaseNeeds.Named named(String what, String by) {
-        return new PhaseNeeds.Named(what, by, NeedArea.TALENT);
+    private static PhaseNeeds.NeedRow named(String what, String by) {
+        return new PhaseNeeds.NeedRow(what, by, NeedArea.TALENT);
     }
 
-    private void tell(Stage stage, List<PhaseNeeds.Named> told) {
-        transaction.executeWithoutResult(status -> phases.tell(stage.initiative(), "record-commitments", told));
+    private void tell(Stage stage, List<PhaseNeeds.NeedRow> told) {
+        transaction.executeWithoutResult(status -> phases.syncWithForm(stage.initiative(), "record-commitments", told));
     }
 
     private String firm(Stage stage, String name) {

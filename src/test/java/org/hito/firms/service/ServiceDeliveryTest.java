@@ -247,7 +247,7 @@ class ServiceDeliveryTest {
     void the_form_offers_a_few_firms_and_takes_any_other_by_id_or_tax_id() {
         String today = LocalDate.now().toString();
         String one = service(first, "Curso", "TRAINING", "FREE");
-        for (int i = 0; i <= FirmChoice.OFFERED; i++) {
+        for (int i = 0; i <= DeliveryFirmOptions.OFFERED; i++) {
             registered("Firma " + UUID.randomUUID(), null);
         }
         String taxId = new TaxId("89" + String.format("%07d", Math.floorMod(firm.hashCode(), 10_000_000))).toString();
@@ -255,7 +255,7 @@ class ServiceDeliveryTest {
 
         String form = send(200, first, get("/api/forms/deliver-service?about=" + one), null);
         List<String> offered = offered(form);
-        assertThat(offered).hasSize(FirmChoice.OFFERED).doesNotContain(last).startsWith(text(form, "$.data.firm"));
+        assertThat(offered).hasSize(DeliveryFirmOptions.OFFERED).doesNotContain(last).startsWith(text(form, "$.data.firm"));
 
         send(201, first, post("/api/service-deliveries"), delivery(one, offered.get(0), today));
         String given = send(201, first, post("/api/service-deliveries"), delivery(one, taxId, today));

@@ -6,7 +6,7 @@ import org.hito.command.Commands;
 import org.hito.firms.anchor.AnchorFirm;
 import org.hito.firms.anchor.AnchorFirms;
 import org.hito.firms.anchor.ChangeAnchor;
-import org.hito.firms.anchor.DrawAnchors;
+import org.hito.firms.anchor.AnchorMapBuilder;
 import org.hito.firms.anchor.NameAnchor;
 import org.hito.identity.People;
 import org.hito.initiative.InitiativeFrames;
@@ -24,7 +24,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 class AnchorPages {
 
     private final AnchorFirms anchors;
-    private final DrawAnchors draw;
+    private final AnchorMapBuilder draw;
     private final InitiativeFrames frames;
     private final People people;
     private final Initiatives initiatives;
@@ -33,7 +33,7 @@ class AnchorPages {
 
     AnchorPages(
             AnchorFirms anchors,
-            DrawAnchors draw,
+            AnchorMapBuilder draw,
             InitiativeFrames frames,
             People people,
             Initiatives initiatives,

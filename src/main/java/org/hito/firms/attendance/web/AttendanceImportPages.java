@@ -7,8 +7,8 @@ import org.hito.command.NotACommand;
 import org.hito.command.Target;
 import org.hito.firms.attendance.AttendanceImporter;
 import org.hito.firms.attendance.AttendanceMatcher;
-import org.hito.firms.event.Encounter;
-import org.hito.firms.event.Encounters;
+import org.hito.firms.event.FirmEvent;
+import org.hito.firms.event.FirmEvents;
 import org.hito.platform.Ids;
 import org.hito.platform.past.TodayOnly;
 import org.hito.spreadsheet.mapping.MappingSummary;
@@ -30,21 +30,21 @@ class AttendanceImportPages {
 
     private final AttendanceImporter importer;
     private final AttendanceMatcher matcher;
-    private final Encounters encounters;
+    private final FirmEvents firmEvents;
     private final UploadForm form;
 
     AttendanceImportPages(
-            AttendanceImporter importer, AttendanceMatcher matcher, Encounters encounters, UploadForm form) {
+            AttendanceImporter importer, AttendanceMatcher matcher, FirmEvents firmEvents, UploadForm form) {
         this.importer = importer;
         this.matcher = matcher;
-        this.encounters = encounters;
+        this.firmEvents = firmEvents;
         this.form = form;
     }
 
     @TodayOnly
     @GetMapping("/encounters/{id}/attendance-imports")
     String choose(@PathVariable String id, Model model) {
-        Encounter event = encounters.get(of(id));
+        FirmEvent event = firmEvents.get(of(id));
         importer.permission(event).require();
         model.addAttribute("event", event);
         model.addAttribute("uploadPath", importer.uploadPath(event.id()));
@@ -65,7 +65,7 @@ class AttendanceImportPages {
     @GetMapping("/attendance-imports/{id}")
     String preview(@PathVariable String id, Model model) {
         Upload upload = importer.find(Target.NONE.with("id", id));
-        Encounter event = importer.event(upload);
+        FirmEvent event = importer.event(upload);
         model.addAttribute("event", event);
         model.addAttribute("fileName", upload.fileName());
         model.addAttribute("summary", MappingSummary.of(upload.mapping()));

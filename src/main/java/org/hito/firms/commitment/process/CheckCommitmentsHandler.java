@@ -26,12 +26,12 @@ class CheckCommitmentsHandler implements FormHandler<CheckCommitmentsForm> {
 
     @Override
     public FormPrefill prefill(TaskFacts task) {
-        return check.asked(UUID.fromString(task.businessKey()));
+        return check.prefillTask(UUID.fromString(task.businessKey()));
     }
 
     @Override
     public Map<String, Object> submitted(TaskFacts task, CheckCommitmentsForm form) {
-        check.told(UUID.fromString(task.businessKey()), form);
+        check.recordResults(UUID.fromString(task.businessKey()), form);
         return Map.of();
     }
 }

@@ -3,7 +3,7 @@ package org.hito.firms.commitment.web;
 import io.swagger.v3.oas.annotations.Operation;
 import java.util.UUID;
 import org.hito.firms.commitment.Commitments;
-import org.hito.firms.commitment.FollowedCommitment;
+import org.hito.firms.commitment.CommitmentWithResult;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
@@ -25,16 +25,16 @@ class CommitmentApi {
 
     @GetMapping("/api/initiatives/{id}/commitments")
     @Operation(summary = "List the commitments made to an initiative")
-    PageOf<FollowedCommitment> all(
+    PageOf<CommitmentWithResult> all(
             @PathVariable String id,
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {
-        return PageOf.of(commitments.of(Ids.ofInitiative(id)), after, PageLimit.of(limit), FollowedCommitment::id);
+        return PageOf.of(commitments.of(Ids.ofInitiative(id)), after, PageLimit.of(limit), CommitmentWithResult::id);
     }
 
     @GetMapping("/api/commitments/{id}")
     @Operation(summary = "Read a commitment")
-    FollowedCommitment one(@PathVariable String id) {
+    CommitmentWithResult one(@PathVariable String id) {
         return commitments.get(of(id));
     }
 

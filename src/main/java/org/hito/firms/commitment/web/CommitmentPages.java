@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.command.Commands;
 import org.hito.firms.commitment.CheckCommitments;
-import org.hito.firms.commitment.CommitmentStanding;
+import org.hito.firms.commitment.CommitmentStatus;
 import org.hito.firms.commitment.Commitments;
-import org.hito.firms.commitment.FollowedCommitment;
+import org.hito.firms.commitment.CommitmentWithResult;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.organisation.register.CommitmentKind;
 import org.hito.platform.Ids;
@@ -37,10 +37,10 @@ class CommitmentPages {
     @GetMapping("/initiatives/{id}/commitments")
     String all(@PathVariable String id, Model model) {
         UUID initiative = Ids.ofInitiative(id);
-        List<FollowedCommitment> all = commitments.of(initiative);
+        List<CommitmentWithResult> all = commitments.of(initiative);
         model.addAttribute("initiative", frames.of(initiative));
-        RecordList<FollowedCommitment> list = lists.of("commitments", all);
-        Column<FollowedCommitment> organisation = list.text(
+        RecordList<CommitmentWithResult> list = lists.of("commitments", all);
+        Column<CommitmentWithResult> organisation = list.text(
                         "organisation", it -> it.by().name())
                 .searched()
                 .link(it -> "/actors/" + it.by().id())
@@ -58,7 +58,7 @@ class CommitmentPages {
                 .filter()
                 .drawnBy("firms/commitments :: promise")
                 .pageOnly();
-        list.status("status", CommitmentStanding.class, FollowedCommitment::standing)
+        list.status("status", CommitmentStatus.class, CommitmentWithResult::standing)
                 .filter()
                 .drawnBy("firms/commitments :: result");
         if (!all.isEmpty() && commands.permits(CheckCommitments.class, all.get(0))) {

@@ -3,21 +3,21 @@ package org.hito.firms.deal.process;
 import java.util.UUID;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.delegate.JavaDelegate;
-import org.hito.firms.deal.Sales;
+import org.hito.firms.deal.SalesFollowUp;
 import org.springframework.stereotype.Component;
 
 /** Sends the sales follow-up question to each firm, and sets whether another round follows. */
 @Component
 class AskSalesDelegate implements JavaDelegate {
 
-    private final Sales sales;
+    private final SalesFollowUp salesFollowUp;
 
-    AskSalesDelegate(Sales sales) {
-        this.sales = sales;
+    AskSalesDelegate(SalesFollowUp salesFollowUp) {
+        this.salesFollowUp = salesFollowUp;
     }
 
     @Override
     public void execute(DelegateExecution execution) {
-        execution.setVariable("asksAgain", sales.askAll(UUID.fromString(execution.getProcessBusinessKey())));
+        execution.setVariable("asksAgain", salesFollowUp.askAll(UUID.fromString(execution.getProcessBusinessKey())));
     }
 }

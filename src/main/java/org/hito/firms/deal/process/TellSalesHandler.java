@@ -2,7 +2,7 @@ package org.hito.firms.deal.process;
 
 import java.util.Map;
 import java.util.UUID;
-import org.hito.firms.deal.Sales;
+import org.hito.firms.deal.SalesFollowUp;
 import org.hito.firms.deal.TellSalesForm;
 import org.hito.firms.need.RecordNeedForm.Reached;
 import org.hito.firms.question.FirmQuestion;
@@ -16,11 +16,11 @@ import org.springframework.stereotype.Component;
 class TellSalesHandler implements FormHandler<TellSalesForm> {
 
     private final FirmQuestions questions;
-    private final Sales sales;
+    private final SalesFollowUp salesFollowUp;
 
-    TellSalesHandler(FirmQuestions questions, Sales sales) {
+    TellSalesHandler(FirmQuestions questions, SalesFollowUp salesFollowUp) {
         this.questions = questions;
-        this.sales = sales;
+        this.salesFollowUp = salesFollowUp;
     }
 
     @Override
@@ -32,9 +32,9 @@ class TellSalesHandler implements FormHandler<TellSalesForm> {
     public Map<String, Object> submitted(TaskFacts task, TellSalesForm form) {
         FirmQuestion question = questions.ofTask(UUID.fromString(task.businessKey()));
         if (form.reached() == Reached.YES) {
-            sales.told(question, form);
+            salesFollowUp.context(question, form);
         }
-        questions.settled(question.id());
+        questions.close(question.id());
         return Map.of();
     }
 }

@@ -4,7 +4,7 @@ import org.hito.command.Commands;
 import org.hito.firms.deal.Deal;
 import org.hito.firms.deal.DealChannel;
 import org.hito.firms.deal.Deals;
-import org.hito.firms.deal.Party;
+import org.hito.firms.deal.Counterparty;
 import org.hito.firms.deal.RecordDirectDeal;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
@@ -49,7 +49,7 @@ class DealPages {
                 .heading("encounter.seller")
                 .searched()
                 .link(it -> "/actors/" + it.seller().id());
-        list.text("deal-buyer", Deal::buyer, Party::name).searched().ifAbsent("encounter.buyer.untold");
+        list.text("deal-buyer", Deal::buyer, Counterparty::name).searched().ifAbsent("encounter.buyer.untold");
         list.text("description", Deal::what)
                 .searched()
                 .ifAbsent("encounter.sold.told")

@@ -26,7 +26,7 @@ class AnswerInvitationHandler implements FormHandler<AnswerInvitationForm> {
 
     @Override
     public FormPrefill prefill(TaskFacts task) {
-        return invitations.toCall(questions.ofTask(UUID.fromString(task.businessKey())));
+        return invitations.prefillForCall(questions.ofTask(UUID.fromString(task.businessKey())));
     }
 
     @Override
@@ -38,9 +38,9 @@ class AnswerInvitationHandler implements FormHandler<AnswerInvitationForm> {
     public Map<String, Object> submitted(TaskFacts task, AnswerInvitationForm form) {
         FirmQuestion question = questions.ofTask(UUID.fromString(task.businessKey()));
         if (form.reached() == Reached.YES) {
-            invitations.answered(question, form);
+            invitations.recordReply(question, form);
         }
-        questions.settled(question.id());
+        questions.close(question.id());
         return Map.of();
     }
 }

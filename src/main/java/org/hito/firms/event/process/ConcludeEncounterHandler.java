@@ -3,8 +3,8 @@ package org.hito.firms.event.process;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.firms.event.ConcludeEncounter;
-import org.hito.firms.event.Encounters;
+import org.hito.firms.event.ConcludeFirmEvent;
+import org.hito.firms.event.FirmEvents;
 import org.hito.firms.event.process.ConcludeEncounterForm.Held;
 import org.hito.form.FieldError;
 import org.hito.form.FormOption;
@@ -23,15 +23,15 @@ class ConcludeEncounterHandler implements FormHandler<ConcludeEncounterForm> {
 
     private static final String HELD = "held";
 
-    private final ConcludeEncounter conclude;
-    private final Encounters encounters;
+    private final ConcludeFirmEvent conclude;
+    private final FirmEvents firmEvents;
     private final CommunityCalendar calendar;
     private final MessageSource messages;
 
     ConcludeEncounterHandler(
-            ConcludeEncounter conclude, Encounters encounters, CommunityCalendar calendar, MessageSource messages) {
+            ConcludeFirmEvent conclude, FirmEvents firmEvents, CommunityCalendar calendar, MessageSource messages) {
         this.conclude = conclude;
-        this.encounters = encounters;
+        this.firmEvents = firmEvents;
         this.calendar = calendar;
         this.messages = messages;
     }
@@ -40,7 +40,7 @@ class ConcludeEncounterHandler implements FormHandler<ConcludeEncounterForm> {
     @Override
     public FormPrefill prefill(TaskFacts task) {
         boolean begun = !calendar.ahead(
-                encounters.get(UUID.fromString(task.businessKey())).firstDay());
+                firmEvents.get(UUID.fromString(task.businessKey())).firstDay());
         return new FormPrefill(
                 null,
                 Map.of(

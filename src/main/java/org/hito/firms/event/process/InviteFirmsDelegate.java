@@ -3,16 +3,16 @@ package org.hito.firms.event.process;
 import java.util.UUID;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.delegate.JavaDelegate;
-import org.hito.firms.event.TellGuests;
+import org.hito.firms.event.GuestNotifier;
 import org.springframework.stereotype.Component;
 
 /** Sends the invitations to a firm event. */
 @Component
 class InviteFirmsDelegate implements JavaDelegate {
 
-    private final TellGuests tell;
+    private final GuestNotifier tell;
 
-    InviteFirmsDelegate(TellGuests tell) {
+    InviteFirmsDelegate(GuestNotifier tell) {
         this.tell = tell;
     }
 

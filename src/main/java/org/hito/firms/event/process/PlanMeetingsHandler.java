@@ -3,7 +3,7 @@ package org.hito.firms.event.process;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.firms.event.Encounters;
+import org.hito.firms.event.FirmEvents;
 import org.hito.firms.event.PlanMeetings;
 import org.hito.firms.event.PlanMeetingsForm;
 import org.hito.form.FieldError;
@@ -17,17 +17,17 @@ import org.springframework.stereotype.Component;
 @Component
 class PlanMeetingsHandler implements FormHandler<PlanMeetingsForm> {
 
-    private final Encounters encounters;
+    private final FirmEvents firmEvents;
     private final PlanMeetings plan;
 
-    PlanMeetingsHandler(Encounters encounters, PlanMeetings plan) {
-        this.encounters = encounters;
+    PlanMeetingsHandler(FirmEvents firmEvents, PlanMeetings plan) {
+        this.firmEvents = firmEvents;
         this.plan = plan;
     }
 
     @Override
     public FormPrefill prefill(TaskFacts task) {
-        return plan.prefill(encounters.known(UUID.fromString(task.businessKey())));
+        return plan.prefill(firmEvents.known(UUID.fromString(task.businessKey())));
     }
 
     @Override

@@ -61,7 +61,7 @@ class MarketPages {
     String all(@PathVariable String id, @RequestParam(defaultValue = "false") boolean earlier, Model model) {
         UUID initiative = Ids.ofInitiative(id);
         List<MarketStep> steps = markets.steps(initiative);
-        List<MarketStep> standing = Markets.standing(steps);
+        List<MarketStep> standing = Markets.latestSteps(steps);
         model.addAttribute("initiative", frames.of(initiative));
         boolean mayRecord = commands.permits(RecordMarketStep.class, access.visible(initiative));
         model.addAttribute("records", mayRecord);

@@ -34,7 +34,7 @@ class NeedApi {
     @Operation(summary = "List the needs of an initiative's firms, newest first")
     PageOf<Need> all(
             @PathVariable String id,
-            @ParameterObject @ModelAttribute AskedNeeds asked,
+            @ParameterObject @ModelAttribute NeedQuery asked,
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {
         return needs.page(Ids.ofInitiative(id), asked.filter(), after, PageLimit.of(limit));

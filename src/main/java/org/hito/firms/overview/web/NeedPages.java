@@ -9,7 +9,7 @@ import org.hito.firms.leaving.LeavingFirms;
 import org.hito.firms.need.AnswerNeed;
 import org.hito.firms.need.Need;
 import org.hito.firms.need.NeedArea;
-import org.hito.firms.need.NeedStanding;
+import org.hito.firms.need.NeedStatus;
 import org.hito.firms.need.Needs;
 import org.hito.firms.need.RecordNeed;
 import org.hito.firms.question.FirmQuestion;
@@ -70,7 +70,7 @@ class NeedPages {
     }
 
     @GetMapping("/initiatives/{id}/needs")
-    String all(@PathVariable String id, @ModelAttribute AskedNeeds wanted, Model model) {
+    String all(@PathVariable String id, @ModelAttribute NeedQuery wanted, Model model) {
         UUID initiative = Ids.ofInitiative(id);
         RecordList<Need> list = list(initiative, wanted.filter().firm());
         model.addAttribute("initiative", frames.of(initiative));
@@ -106,7 +106,7 @@ class NeedPages {
                 .link(it -> it.firm() == null ? null : "/actors/" + it.firm().id());
         list.label("area", NeedArea.class, Need::area).sql("area").filter().below(need);
         list.date("date", Need::saidOn).sql("said_on");
-        list.status("status", NeedStanding.class, Need::standing)
+        list.status("status", NeedStatus.class, Need::standing)
                 .sql("standing")
                 .filter("standing")
                 .drawnBy("firms/needs :: answer");
@@ -134,7 +134,7 @@ class NeedPages {
         model.addAttribute("referrals", referrals.of(List.of(need)));
         model.addAttribute("initiative", frames.of(need.initiative()));
         model.addAttribute("records", commands.permits(AnswerNeed.class, need));
-        model.addAttribute("written", questions.writtenOn(need.id()).orElse(null));
+        model.addAttribute("written", questions.lastSentAt(need.id()).orElse(null));
         model.addAttribute("tells", commands.permits(RecordOutcome.class, need));
         model.addAttribute("recorder", name(need.person()));
         model.addAttribute(

@@ -3,9 +3,9 @@ package org.hito.firms.portal.web;
 import io.swagger.v3.oas.annotations.Operation;
 import java.util.List;
 import java.util.UUID;
-import org.hito.firms.portal.OwnEncounter;
+import org.hito.firms.portal.OwnFirmEvent;
 import org.hito.firms.portal.OwnFirm;
-import org.hito.firms.question.Asked;
+import org.hito.firms.question.FirmQuestionKind;
 import org.hito.firms.question.FirmQuestion;
 import org.hito.identity.OpenToFirms;
 import org.hito.organisation.register.AboutOrganisation.Section;
@@ -38,12 +38,12 @@ class OwnFirmApi {
             String name,
             List<Named> initiatives,
             List<Question> questions,
-            List<OwnEncounter> encounters,
+            List<OwnFirmEvent> encounters,
             List<Section> sections) {}
 
     record Named(UUID id, String name) {}
 
-    record Question(UUID id, Asked about, UUID initiative) {
+    record Question(UUID id, FirmQuestionKind about, UUID initiative) {
 
         static Question of(FirmQuestion it) {
             return new Question(it.id(), it.about(), it.initiative());
@@ -61,7 +61,7 @@ class OwnFirmApi {
                         .map(it -> new Named(it.id(), it.name()))
                         .toList(),
                 firm.questions().stream().map(it -> Question.of(it.question())).toList(),
-                firm.encounters(),
+                firm.firmEvents(),
                 firm.profile().sections());
     }
 }

@@ -11,9 +11,9 @@ import org.hito.firms.directory.OwnDirectory;
 import org.hito.firms.portal.AnswerOwnQuestion;
 import org.hito.firms.portal.OwnFirm;
 import org.hito.firms.portal.StateOwnNeed;
-import org.hito.firms.question.Asked;
-import org.hito.firms.question.FirmAsk.Told;
-import org.hito.firms.question.FirmLinks.Opened;
+import org.hito.firms.question.FirmQuestionKind;
+import org.hito.firms.question.FirmQuestionType.ContextLine;
+import org.hito.firms.question.FirmAnswerLinks.OpenedQuestion;
 import org.hito.firms.question.FirmQuestion;
 import org.hito.form.FieldError;
 import org.hito.form.FormBody;
@@ -75,7 +75,7 @@ class OwnFirmPages {
     }
 
     /** An open question with the name of the initiative that sent it. */
-    record Waiting(FirmQuestion question, String initiative, List<Told> told) {}
+    record OpenQuestion(FirmQuestion question, String initiative, List<ContextLine> told) {}
 
     @GetMapping
     String page(
@@ -89,13 +89,13 @@ class OwnFirmPages {
         model.addAttribute("profile", profile);
         model.addAttribute("timeline", profile.page(kind, after));
         model.addAttribute("initiatives", firm.initiatives());
-        model.addAttribute("encounters", firm.encounters());
+        model.addAttribute("encounters", firm.firmEvents());
         model.addAttribute(
                 "asked",
                 firm.questions().stream()
                         // invitations are listed with their events
-                        .filter(it -> it.question().about() != Asked.INVITATION)
-                        .map(it -> new Waiting(
+                        .filter(it -> it.question().about() != FirmQuestionKind.INVITATION)
+                        .map(it -> new OpenQuestion(
                                 it.question(),
                                 initiatives.get(it.question().initiative()).name(),
                                 it.told()))
@@ -108,7 +108,7 @@ class OwnFirmPages {
     String need(@PathVariable String id, Model model) {
         Initiative initiative = firm.initiative(Ids.ofInitiative(id));
         Handed handed = firm.needForm();
-        return toSayNeed(initiative, handed, handed.data(), List.of(), model);
+        return showNeedForm(initiative, handed, handed.data(), List.of(), model);
     }
 
     @PostMapping("/initiatives/{id}/needs")
@@ -122,7 +122,7 @@ class OwnFirmPages {
         Handed handed = firm.needForm();
         MultiValueMap<String, String> typed = browser.typed(params);
         try {
-            return said(
+            return submit(
                     handed,
                     typed,
                     data -> commands.submit(StateOwnNeed.class, initiative.id(), data),
@@ -130,11 +130,11 @@ class OwnFirmPages {
                     flash);
         } catch (FormInvalid invalid) {
             response.setStatus(HttpStatus.UNPROCESSABLE_CONTENT.value());
-            return toSayNeed(initiative, handed, again(handed, typed), invalid.fieldErrors(), model);
+            return showNeedForm(initiative, handed, typedData(handed, typed), invalid.fieldErrors(), model);
         }
     }
 
-    private String toSayNeed(
+    private String showNeedForm(
             Initiative initiative, Handed handed, ObjectNode data, List<FieldError> errors, Model model) {
         model.addAttribute("about", "NEEDS");
         model.addAttribute("told", List.of());
@@ -145,12 +145,12 @@ class OwnFirmPages {
     @TodayOnly
     @GetMapping("/questions/{id}")
     String question(@PathVariable String id, Model model) {
-        Opened opened = firm.question(of(id));
-        if (opened.answered() || opened.over()) {
+        OpenedQuestion openedQuestion = firm.question(of(id));
+        if (openedQuestion.answered() || openedQuestion.over()) {
             return HOME;
         }
-        Handed handed = firm.handed(opened);
-        return toAnswer(opened, handed, handed.data(), List.of(), model);
+        Handed handed = firm.form(openedQuestion);
+        return showQuestionForm(openedQuestion, handed, handed.data(), List.of(), model);
     }
 
     @PostMapping("/questions/{id}")
@@ -160,11 +160,11 @@ class OwnFirmPages {
             HttpServletResponse response,
             Model model,
             RedirectAttributes flash) {
-        Opened opened = firm.question(of(id));
-        Handed handed = firm.handed(opened);
+        OpenedQuestion openedQuestion = firm.question(of(id));
+        Handed handed = firm.form(openedQuestion);
         MultiValueMap<String, String> typed = browser.typed(params);
         try {
-            return said(
+            return submit(
                     handed,
                     typed,
                     data -> runner.run(AnswerOwnQuestion.class, Target.of(of(id)), new FormDataRequest(data, null)),
@@ -172,19 +172,19 @@ class OwnFirmPages {
                     flash);
         } catch (FormInvalid invalid) {
             response.setStatus(HttpStatus.UNPROCESSABLE_CONTENT.value());
-            return toAnswer(opened, handed, again(handed, typed), invalid.fieldErrors(), model);
+            return showQuestionForm(openedQuestion, handed, typedData(handed, typed), invalid.fieldErrors(), model);
         }
     }
 
-    private String toAnswer(Opened opened, Handed handed, ObjectNode data, List<FieldError> errors, Model model) {
-        FirmQuestion question = opened.question();
+    private String showQuestionForm(OpenedQuestion openedQuestion, Handed handed, ObjectNode data, List<FieldError> errors, Model model) {
+        FirmQuestion question = openedQuestion.question();
         model.addAttribute("about", question.about().name());
-        model.addAttribute("told", opened.told());
+        model.addAttribute("told", openedQuestion.told());
         model.addAttribute("path", "/firm/questions/" + question.id());
         return form(initiatives.get(question.initiative()).name(), handed, data, errors, model);
     }
 
-    private String said(
+    private String submit(
             Handed handed,
             MultiValueMap<String, String> typed,
             Consumer<ObjectNode> act,
@@ -196,7 +196,7 @@ class OwnFirmPages {
     }
 
     /** Returns the typed values, to show the form again. */
-    private static ObjectNode again(Handed handed, MultiValueMap<String, String> typed) {
+    private static ObjectNode typedData(Handed handed, MultiValueMap<String, String> typed) {
         return FormBody.edit(handed.schema(), typed, handed.initial());
     }
 

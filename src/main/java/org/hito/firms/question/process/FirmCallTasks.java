@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.hito.firms.question.FirmAsks;
+import org.hito.firms.question.FirmQuestionTypes;
 import org.hito.firms.question.FirmCalls;
 import org.hito.firms.question.FirmQuestion;
 import org.hito.firms.question.FirmQuestions;
@@ -34,7 +34,7 @@ class FirmCallTasks implements TaskScopes, TaskSubjects, TaskAside {
     private static final int TO_CALL = 10;
 
     private final FirmQuestions questions;
-    private final FirmAsks asks;
+    private final FirmQuestionTypes asks;
     private final WorkingDays days;
     private final ReachableContacts contacts;
     private final ContactMail mail;
@@ -43,7 +43,7 @@ class FirmCallTasks implements TaskScopes, TaskSubjects, TaskAside {
 
     FirmCallTasks(
             FirmQuestions questions,
-            FirmAsks asks,
+            FirmQuestionTypes asks,
             WorkingDays days,
             ReachableContacts contacts,
             ContactMail mail,
@@ -79,10 +79,10 @@ class FirmCallTasks implements TaskScopes, TaskSubjects, TaskAside {
 
     @Override
     public Map<String, String> subjects(Collection<String> businessKeys) {
-        return TaskSubjects.byKey(businessKeys, this::said);
+        return TaskSubjects.byKey(businessKeys, this::subjectLabels);
     }
 
-    private Map<UUID, String> said(Collection<UUID> ids) {
+    private Map<UUID, String> subjectLabels(Collection<UUID> ids) {
         List<FirmQuestion> all = questions.ofTasks(ids);
         Map<UUID, String> about = asks.subjects(all);
         return all.stream()
@@ -109,13 +109,13 @@ class FirmCallTasks implements TaskScopes, TaskSubjects, TaskAside {
                 it.firm().name(),
                 text("business.call.contacts"),
                 "/actors/" + it.firm().id()));
-        lines.add(new Line(mails(it), text("business.call.mails"), null));
-        asks.of(it).told(it).forEach(told -> lines.add(new Line(told.text(), told.title(), told.path())));
+        lines.add(new Line(mailStatus(it), text("business.call.mails"), null));
+        asks.of(it).context(it).forEach(contextLine -> lines.add(new Line(contextLine.text(), contextLine.title(), contextLine.path())));
         return List.of(new Section(text("business.call.about"), true, lines));
     }
 
     /** Describes whether the firm can be mailed now. A contact who consented after the task was created is named. */
-    private String mails(FirmQuestion it) {
+    private String mailStatus(FirmQuestion it) {
         if (!mail.leaves()) {
             return text("business.call.mails.none");
         }

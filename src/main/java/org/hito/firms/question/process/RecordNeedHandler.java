@@ -42,7 +42,7 @@ class RecordNeedHandler implements FormHandler<RecordNeedForm> {
         if (form.reached() == RecordNeedForm.Reached.YES) {
             record.keep(question.initiative(), question.firm().id(), form);
         }
-        questions.settled(question.id());
+        questions.close(question.id());
         return Map.of();
     }
 }

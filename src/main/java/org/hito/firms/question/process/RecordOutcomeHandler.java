@@ -38,7 +38,7 @@ class RecordOutcomeHandler implements FormHandler<RecordOutcomeForm> {
         if (form.reached() == Reached.YES) {
             record.told(needs.answeredBy(Objects.requireNonNull(question.answer())), form);
         }
-        questions.settled(question.id());
+        questions.close(question.id());
         return Map.of();
     }
 }

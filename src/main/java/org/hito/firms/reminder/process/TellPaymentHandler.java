@@ -32,9 +32,9 @@ class TellPaymentHandler implements FormHandler<TellPaymentForm> {
     public Map<String, Object> submitted(TaskFacts task, TellPaymentForm form) {
         FirmQuestion question = questions.ofTask(UUID.fromString(task.businessKey()));
         if (form.reached() == Reached.YES) {
-            remind.told(question, form);
+            remind.context(question, form);
         }
-        questions.settled(question.id());
+        questions.close(question.id());
         return Map.of();
     }
 }

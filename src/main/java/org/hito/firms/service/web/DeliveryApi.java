@@ -100,7 +100,7 @@ class DeliveryApi {
         return of.isEmpty() || what.isEmpty() || whom.isEmpty()
                 ? PageOf.empty()
                 : services.deliveries(
-                                new Services.Given(
+                                new Services.DeliveryFilter(
                                         of.get().id(),
                                         what.get().id(),
                                         whom.get().id(),
@@ -117,7 +117,7 @@ class DeliveryApi {
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {
         UUID firm = organisations.get(Ids.of(id, "problem.actor-not-found")).id();
-        return services.deliveries(new Services.Given(null, null, firm, null), after, PageLimit.of(limit))
+        return services.deliveries(new Services.DeliveryFilter(null, null, firm, null), after, PageLimit.of(limit))
                 .map(DeliveryJson::of);
     }
 

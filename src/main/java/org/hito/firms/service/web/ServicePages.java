@@ -6,7 +6,7 @@ import java.util.UUID;
 import org.hito.command.Commands;
 import org.hito.firms.service.Charging;
 import org.hito.firms.service.ClusterService;
-import org.hito.firms.service.OnceInAWindow;
+import org.hito.firms.service.FreeServiceLimit;
 import org.hito.firms.service.Price;
 import org.hito.firms.service.RegisterService;
 import org.hito.firms.service.ServiceDelivery;
@@ -35,7 +35,7 @@ class ServicePages {
     private static final String LIST = "firms/services";
 
     private final Services services;
-    private final OnceInAWindow window;
+    private final FreeServiceLimit window;
     private final InitiativeAccess access;
     private final Initiatives initiatives;
     private final InitiativeFrames frames;
@@ -44,7 +44,7 @@ class ServicePages {
 
     ServicePages(
             Services services,
-            OnceInAWindow window,
+            FreeServiceLimit window,
             InitiativeAccess access,
             Initiatives initiatives,
             InitiativeFrames frames,

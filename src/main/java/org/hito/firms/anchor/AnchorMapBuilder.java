@@ -1,0 +1,31 @@
+package org.hito.firms.anchor;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.ChainLink;
+import org.springframework.stereotype.Component;
+
+/** Builds the diagram of an initiative's anchor firms, placing each firm by its chain link in the register. */
+@Component
+public class AnchorMapBuilder {
+
+    private final ActorRegister register;
+
+    AnchorMapBuilder(ActorRegister register) {
+        this.register = register;
+    }
+
+    public AnchorMap map(UUID initiative, List<AnchorFirm> anchors) {
+        Map<UUID, ChainLink> links = new HashMap<>();
+        register.of(initiative).forEach(it -> {
+            ChainLink link = it.actor().chainLink();
+            if (link != null) {
+                links.put(it.organisation(), link);
+            }
+        });
+        return AnchorMap.of(anchors, links);
+    }
+}

@@ -1,0 +1,67 @@
+package org.hito.firms.commitment;
+
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.hito.initiative.BesideOverview;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.OpenAtEnd;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.core.annotation.Order;
+import org.springframework.stereotype.Component;
+
+/** Lists the commitments whose outcome is unknown, on the overview and when an initiative closes. */
+@Component
+@Order(2)
+class OpenCommitmentsSummary implements BesideOverview, OpenAtEnd {
+
+    private final Commitments commitments;
+    private final MessageSource messages;
+
+    OpenCommitmentsSummary(Commitments commitments, MessageSource messages) {
+        this.commitments = commitments;
+        this.messages = messages;
+    }
+
+    @Override
+    public List<Line> beside(Initiative initiative) {
+        long open = count(commitments.of(initiative.id()), CommitmentStatus.TO_TELL);
+        if (open == 0) {
+            return List.of();
+        }
+        return List.of(new Line(
+                text("commitment.title"),
+                text("commitment.to-tell", open),
+                "/initiatives/" + initiative.id() + "/commitments"));
+    }
+
+    /** One line for running commitments and one for expired ones without a result. Each names the organisations. */
+    @Override
+    public List<Open> openItems(UUID initiative) {
+        List<CommitmentWithResult> all = commitments.of(initiative);
+        return Stream.of(CommitmentStatus.RUNNING, CommitmentStatus.TO_TELL)
+                .map(standing ->
+                        all.stream().filter(it -> it.standing() == standing).toList())
+                .filter(it -> !it.isEmpty())
+                .map(this::open)
+                .toList();
+    }
+
+    private Open open(List<CommitmentWithResult> alike) {
+        return Open.of(
+                alike.stream().map(CommitmentWithResult::id).toList(),
+                text("commitment.open." + alike.get(0).standing(), alike.size()) + ": "
+                        + Open.list(alike.stream()
+                                .map(it ->
+                                        it.by().name() + ", " + it.commitment().description())));
+    }
+
+    private static long count(List<CommitmentWithResult> all, CommitmentStatus standing) {
+        return all.stream().filter(it -> it.standing() == standing).count();
+    }
+
+    private String text(String key, Object... args) {
+        return messages.getMessage(key, args, LocaleContextHolder.getLocale());
+    }
+}

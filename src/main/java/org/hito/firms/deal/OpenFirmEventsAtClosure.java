@@ -1,0 +1,58 @@
+package org.hito.firms.deal;
+
+import java.util.List;
+import java.util.UUID;
+import org.hito.firms.event.FirmEvent;
+import org.hito.firms.event.FirmEvents;
+import org.hito.firms.event.GuestAnswer;
+import org.hito.firms.question.FirmQuestionSender;
+import org.hito.firms.question.FirmQuestionKind;
+import org.hito.initiative.OpenAtEnd;
+import org.hito.platform.web.Moments;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.core.annotation.Order;
+import org.springframework.stereotype.Component;
+
+/** Lists the open events that must be settled when an initiative closes. */
+@Component
+@Order(2)
+class OpenFirmEventsAtClosure implements OpenAtEnd {
+
+    private final FirmEvents firmEvents;
+    private final FirmQuestionSender ask;
+    private final Moments moments;
+    private final MessageSource messages;
+
+    OpenFirmEventsAtClosure(FirmEvents firmEvents, FirmQuestionSender ask, Moments moments, MessageSource messages) {
+        this.firmEvents = firmEvents;
+        this.ask = ask;
+        this.moments = moments;
+        this.messages = messages;
+    }
+
+    @Override
+    public List<Open> openItems(UUID initiative) {
+        return firmEvents.of(initiative).stream()
+                .filter(FirmEvent::open)
+                .map(it -> Open.of(List.of(it.id()), open(it)))
+                .toList();
+    }
+
+    /**
+     * Also names the firms that cannot be mailed. Closing ends all tasks, so the user who closes the initiative must call
+     * them.
+     */
+    private String open(FirmEvent it) {
+        String open = text("encounter.open", it.name(), moments.day(it.firstDay()));
+        List<String> toCall = firmEvents.guests(it.id()).stream()
+                .filter(guest -> guest.answer() == GuestAnswer.YES && !ask.reachableByMail(guest.firm(), FirmQuestionKind.INVITATION))
+                .map(guest -> guest.firm().name())
+                .toList();
+        return toCall.isEmpty() ? open : open + ". " + text("encounter.open.to-call", String.join(", ", toCall));
+    }
+
+    private String text(String key, Object... args) {
+        return messages.getMessage(key, args, LocaleContextHolder.getLocale());
+    }
+}

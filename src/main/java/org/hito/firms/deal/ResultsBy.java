@@ -1,8 +1,0 @@
-package org.hito.firms.deal;
-
-/** How the results of firm events are grouped. */
-public enum ResultsBy {
-    YEAR,
-    ENCOUNTER,
-    FIRM
-}

@@ -1,0 +1,49 @@
+package org.hito.firms.event;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.hito.firms.need.Need;
+import org.hito.platform.PlainName;
+import org.hito.workflow.task.FormEntries;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.JsonNode;
+
+/** Finds the pairs of firms that an initiative's cluster map links, by matching firm names with the map's components. */
+@Component
+class ClusterMapLinks {
+
+    private static final String FORM = "map-cluster";
+
+    private final FormEntries entries;
+
+    ClusterMapLinks(FormEntries entries) {
+        this.entries = entries;
+    }
+
+    /** Returns, for each firm, the firms that its links lead to. */
+    Map<UUID, Set<UUID>> among(UUID initiative, Collection<Need.Firm> firms) {
+        Map<UUID, Set<UUID>> joined = new HashMap<>();
+        entries.newest(initiative, FORM).ifPresent(map -> {
+            for (JsonNode link : map.data().path("links")) {
+                for (UUID from : named(link.path("from").asString(""), firms)) {
+                    joined.computeIfAbsent(from, it -> new HashSet<>())
+                            .addAll(named(link.path("to").asString(""), firms));
+                }
+            }
+        });
+        return joined;
+    }
+
+    private static List<UUID> named(String component, Collection<Need.Firm> firms) {
+        String name = " " + PlainName.of(component) + " ";
+        return firms.stream()
+                .filter(it -> name.contains(" " + PlainName.withoutLegalForm(it.name()) + " "))
+                .map(Need.Firm::id)
+                .toList();
+    }
+}

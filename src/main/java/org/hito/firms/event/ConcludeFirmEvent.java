@@ -1,0 +1,99 @@
+package org.hito.firms.event;
+
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.hito.firms.question.FirmQuestions;
+import org.hito.form.FieldError;
+import org.hito.initiative.InitiativeClosed;
+import org.hito.initiative.Settled;
+import org.hito.initiative.SettledThings;
+import org.hito.workflow.engine.Processes;
+import org.springframework.context.event.EventListener;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/** Records how a firm event went, or that it did not take place, and closes its open invitations. */
+@Component
+public class ConcludeFirmEvent {
+
+    private final FirmEventTable table;
+    private final GuestTable guests;
+    private final FirmQuestions questions;
+    private final GuestNotifier tell;
+    private final List<FirmEventProof> proofs;
+    private final SettledThings settled;
+    private final FirmEventTexts words;
+    private final FirmEventAuditWriter auditLog;
+    private final Processes processes;
+
+    ConcludeFirmEvent(
+            FirmEventTable table,
+            GuestTable guests,
+            FirmQuestions questions,
+            GuestNotifier tell,
+            List<FirmEventProof> proofs,
+            SettledThings settled,
+            FirmEventTexts words,
+            FirmEventAuditWriter auditLog,
+            Processes processes) {
+        this.table = table;
+        this.guests = guests;
+        this.questions = questions;
+        this.tell = tell;
+        this.proofs = proofs;
+        this.settled = settled;
+        this.words = words;
+        this.auditLog = auditLog;
+        this.processes = processes;
+    }
+
+    /** Rejects the answer "did not take place" if firms checked in or made sales there. The error names them. */
+    public List<FieldError> notHeld(UUID encounter, String field) {
+        String proof = proof(encounter);
+        return proof.isEmpty()
+                ? List.of()
+                : List.of(new FieldError(field, "option", Map.of("kind", "took-place", "example", proof)));
+    }
+
+    /** Describes who checked in or made a sale; empty if nobody did. */
+    String proof(UUID encounter) {
+        return proofs.stream().flatMap(it -> it.of(encounter).stream()).collect(Collectors.joining(" "));
+    }
+
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void execute(UUID encounter, boolean held, String summary) {
+        FirmEvent it = table.lock(encounter);
+        FirmEventStatus status = held ? FirmEventStatus.TOOK_PLACE : FirmEventStatus.CALLED_OFF;
+        table.conclude(encounter, status, summary.strip());
+        if (held) {
+            questions.cancelAboutEvent(encounter);
+            guests.markRestAbsent(encounter);
+        } else {
+            tell.calledOff(it, summary);
+        }
+        auditLog.concluded(it, status, summary.strip());
+    }
+
+    /**
+     * Ends a closed initiative's open events, unless they were handed over. Runs before the initiative's questions to firms
+     * are closed, so that guests are still notified.
+     */
+    @EventListener
+    @Order(Ordered.HIGHEST_PRECEDENCE)
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void on(InitiativeClosed event) {
+        for (FirmEvent it : table.of(event.initiative())) {
+            processes.tell(FirmEventModel.ENDED, FirmEventModel.ID, it.id().toString(), Map.of());
+            Settled how = settled.of(event.initiative(), it.id());
+            if (it.open() && (how == null || how.fate() != Settled.Fate.HANDED_OVER)) {
+                // an event with check-ins or sales did take place
+                execute(it.id(), !proof(it.id()).isEmpty(), words.text("encounter.ended-with-initiative"));
+            }
+        }
+    }
+}

@@ -1,9 +1,0 @@
-package org.hito.firms.event;
-
-/** The stored status of a firm event. */
-public enum EncounterStatus {
-    /** It is upcoming or under way. */
-    CALLED,
-    TOOK_PLACE,
-    CALLED_OFF
-}

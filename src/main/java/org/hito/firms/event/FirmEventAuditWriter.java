@@ -1,0 +1,99 @@
+package org.hito.firms.event;
+
+import java.util.List;
+import java.util.Map;
+import org.hito.audit.AuditStream;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
+import org.hito.firms.event.FirmEventChange.ChangedAnswer;
+import org.hito.firms.need.Need;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Writes the audit entries about firm events. */
+@Component
+class FirmEventAuditWriter {
+
+    static final String FIRM = "organisation";
+
+    private final AuditLog auditLog;
+
+    FirmEventAuditWriter(AuditLog auditLog) {
+        this.auditLog = auditLog;
+    }
+
+    void convened(FirmEvent it, int guests) {
+        auditLog.record(about(it, "business.encounter-convened")
+                .with("kind", it.kind().name())
+                .with("firstDay", it.firstDay().toString())
+                .with("lastDay", it.lastDay().toString())
+                .with("guests", guests)
+                .with("purpose", it.purpose())
+                .with("place", it.place())
+                .with("agenda", it.agenda())
+                .with("rules", it.rules() == null || it.rules().isBlank() ? null : it.rules()));
+    }
+
+    /** @param told the changed result's id and current terms */
+    void changed(FirmEvent it, FirmEventChange change, Map<String, @Nullable Object> told) {
+        AuditEntry entry = about(it, event(change)).with("what", change.name());
+        for (ChangedAnswer answer : change.answers()) {
+            entry = entry.changed(answer.key(), answer.before(), answer.after());
+        }
+        for (Map.Entry<String, @Nullable Object> one : told.entrySet()) {
+            entry = entry.with(one.getKey(), one.getValue());
+        }
+        auditLog.record(entry.with("grounds", change.grounds()));
+    }
+
+    private static String event(FirmEventChange change) {
+        return switch (change.about()) {
+            case ENCOUNTER -> "business.encounter-changed";
+            case CONTACT -> change.removed() ? "business.contact-removed" : "business.contact-corrected";
+            case DEAL -> change.removed() ? "business.deal-removed" : "business.deal-corrected";
+        };
+    }
+
+    void invited(FirmEvent it, List<Guest> guests) {
+        auditLog.record(about(it, "business.firms-invited")
+                .with("guests", guests.size())
+                .with("firms", guests.stream().map(guest -> guest.firm().name()).toList()));
+    }
+
+    void answered(FirmEvent it, Need.Firm firm, GuestAnswer answer) {
+        auditLog.record(
+                about(it, answer == GuestAnswer.YES ? "business.invitation-accepted" : "business.invitation-declined")
+                        .with("firm", firm.name())
+                        .with(FIRM, firm.id().toString()));
+    }
+
+    void guestRemoved(FirmEvent it, Need.Firm firm, String grounds) {
+        auditLog.record(about(it, "business.guest-taken-off")
+                .with("firm", firm.name())
+                .with(FIRM, firm.id().toString())
+                .with("grounds", grounds));
+    }
+
+    void planned(FirmEvent it, int meetings) {
+        auditLog.record(about(it, "business.meetings-planned").with("meetings", meetings));
+    }
+
+    void checkedIn(FirmEvent it, int firms) {
+        auditLog.record(about(it, "business.guests-seen").with("firms", firms));
+    }
+
+    void concluded(FirmEvent it, FirmEventStatus status, String summary) {
+        auditLog.record(about(
+                        it,
+                        status == FirmEventStatus.TOOK_PLACE
+                                ? "business.encounter-concluded"
+                                : "business.encounter-called-off")
+                .with("summary", summary));
+    }
+
+    private static AuditEntry about(FirmEvent it, String event) {
+        return AuditEntry.of(AuditStream.initiative(it.initiative()), event)
+                .with("encounter", it.id().toString())
+                .with("name", it.name());
+    }
+}

@@ -1,0 +1,52 @@
+package org.hito.firms.event;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.hito.firms.question.QuestionRetraction;
+import org.hito.platform.StateMoved;
+import org.hito.register.StoredRow;
+import org.hito.workflow.engine.Processes;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Makes sure that correcting or annulling an event never leaves its guests misinformed. */
+@Component
+class FirmEventCorrections {
+
+    private final FirmEventTable table;
+    private final GuestNotifier guests;
+    private final QuestionRetraction questions;
+    private final Processes processes;
+
+    FirmEventCorrections(FirmEventTable table, GuestNotifier guests, QuestionRetraction questions, Processes processes) {
+        this.table = table;
+        this.guests = guests;
+        this.questions = questions;
+        this.processes = processes;
+    }
+
+    /** While the event is open, these columns change only through {@link ChangeFirmEvent}, which notifies the firms. */
+    void requireSameForGuests(StoredRow row, ObjectNode columns) {
+        boolean changed = Stream.of("place", "agenda", "rules")
+                .anyMatch(it ->
+                        columns.has(it) && !lines(columns.path(it).asString("")).equals(lines(row.text(it))));
+        if (changed && table.lock(row.id()).open()) {
+            throw StateMoved.slip("problem.encounter-announced");
+        }
+    }
+
+    /** Ends the process, its tasks and the questions to firms. */
+    void end(StoredRow row) {
+        if (guests.expectsGuests(table.lock(row.id()))) {
+            throw StateMoved.slip("problem.encounter-expected");
+        }
+        processes.tell(FirmEventModel.ENDED, FirmEventModel.ID, row.id().toString(), Map.of());
+        questions.ofFirmEvent(row.id());
+    }
+
+    /** Browsers and API clients end lines differently. */
+    private static List<String> lines(String text) {
+        return text.strip().lines().toList();
+    }
+}

@@ -1,0 +1,53 @@
+package org.hito.firms.event;
+
+import java.time.LocalDate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.hito.platform.web.Moments;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+
+/** Formats the details of a firm event in the user's language. */
+@Component
+class FirmEventTexts {
+    private static final Pattern ENDED = Pattern.compile("[.!?…:]$");
+
+    private final Moments moments;
+    private final MessageSource messages;
+
+    FirmEventTexts(Moments moments, MessageSource messages) {
+        this.moments = moments;
+        this.messages = messages;
+    }
+
+    String days(FirmEvent it) {
+        LocalDate last = it.lastDay();
+        return it.firstDay().equals(last)
+                ? moments.day(last)
+                : text("encounter.days", moments.day(it.firstDay()), moments.day(last));
+    }
+
+    String text(String key, Object... args) {
+        return messages.getMessage(key, args, LocaleContextHolder.getLocale());
+    }
+
+    /** Describes a change: the new and previous values, and the reason. */
+    String describeChange(FirmEventChange it) {
+        String answers = it.answers().stream()
+                .map(answer -> text("encounter.answer-of." + answer.key()) + ": " + describeAnswer(answer))
+                .collect(Collectors.joining("\n"));
+        return answers + "\n" + it.grounds();
+    }
+
+    private String describeAnswer(FirmEventChange.ChangedAnswer answer) {
+        String now = answer.after() == null ? "–" : moments.said(answer.after());
+        return answer.before() == null ? now : text("encounter.changed-from", now, moments.said(answer.before()));
+    }
+
+    /** Adds a full stop to typed text that lacks one, so that another sentence can follow. */
+    static String sentence(String typed) {
+        String text = typed.strip();
+        return ENDED.matcher(text).find() ? text : text + ".";
+    }
+}

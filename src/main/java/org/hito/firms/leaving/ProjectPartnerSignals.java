@@ -1,0 +1,45 @@
+package org.hito.firms.leaving;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.hito.firms.leaving.EngagementSignal.Kind;
+import org.hito.initiative.InitiativeProjects;
+import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.RegisteredActor;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.PlainName;
+import org.springframework.stereotype.Component;
+
+/** Supplies engagement signals from projects: being a partner in a running project counts as a benefit today. */
+@Component
+class ProjectPartnerSignals implements EngagementSignalSource {
+
+    private final InitiativeProjects projects;
+    private final ActorRegister register;
+    private final CommunityCalendar calendar;
+
+    ProjectPartnerSignals(InitiativeProjects projects, ActorRegister register, CommunityCalendar calendar) {
+        this.projects = projects;
+        this.register = register;
+        this.calendar = calendar;
+    }
+
+    @Override
+    public List<EngagementSignal> of(UUID initiative) {
+        List<String> partners = projects.partners(initiative);
+        if (partners.isEmpty()) {
+            return List.of();
+        }
+        Map<String, UUID> firms = register.of(initiative).stream()
+                .collect(Collectors.toMap(
+                        it -> PlainName.of(it.actor().name()), RegisteredActor::organisation, (one, other) -> one));
+        return partners.stream()
+                .flatMap(it -> Optional.ofNullable(firms.get(PlainName.of(it))).stream())
+                .distinct()
+                .map(it -> new EngagementSignal(it, Kind.GOT, calendar.today()))
+                .toList();
+    }
+}

@@ -1,0 +1,95 @@
+package org.hito.firms.need;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.UUID;
+import org.hito.initiative.NeedsReported;
+import org.hito.platform.Actor;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.CurrentActor;
+import org.hito.workflow.task.FormEntries;
+import org.hito.workflow.task.FormEntry;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.context.event.EventListener;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Migrates, once and automatically, the needs that were entered in phase forms before needs had their own table. */
+@Component
+class LegacyNeedsMigration {
+
+    private record PendingForm(UUID initiative, String form) {}
+
+    private final JdbcClient jdbc;
+    private final FormEntries entries;
+    private final PhaseNeeds needs;
+    private final CommunityCalendar calendar;
+    private final CurrentActor currentActor;
+    private final TransactionTemplate transaction;
+
+    LegacyNeedsMigration(
+            JdbcClient jdbc,
+            FormEntries entries,
+            PhaseNeeds needs,
+            CommunityCalendar calendar,
+            CurrentActor currentActor,
+            TransactionTemplate transaction) {
+        this.jdbc = jdbc;
+        this.entries = entries;
+        this.needs = needs;
+        this.calendar = calendar;
+        this.currentActor = currentActor;
+        this.transaction = transaction;
+    }
+
+    @EventListener
+    void ready(ApplicationReadyEvent event) {
+        migrate();
+    }
+
+    void migrate() {
+        List<PendingForm> waiting = jdbc.sql("SELECT initiative, form FROM business_earlier_form ORDER BY initiative, form")
+                .query(PendingForm.class)
+                .list();
+        if (!waiting.isEmpty()) {
+            currentActor.as(Actor.PROCESS, () -> {
+                waiting.forEach(it -> transaction.executeWithoutResult(status -> migrate(it)));
+                return waiting;
+            });
+        }
+    }
+
+    /** A second instance finds the form already migrated. */
+    private void migrate(PendingForm it) {
+        int mine = jdbc.sql("DELETE FROM business_earlier_form WHERE initiative = ? AND form = ?")
+                .params(it.initiative(), it.form())
+                .update();
+        if (mine == 1) {
+            entries.newest(it.initiative(), it.form()).ifPresent(entry -> migrate(it, entry));
+        }
+    }
+
+    /** Older forms may lack fields that current ones require. */
+    private void migrate(PendingForm it, FormEntry entry) {
+        boolean commitments = it.form().equals(NeedsReported.COMMITMENTS_FORM);
+        List<PhaseNeeds.NeedRow> told = entry.data()
+                .path(commitments ? "bottlenecks" : "beneficiaries")
+                .valueStream()
+                .map(row -> new PhaseNeeds.NeedRow(
+                        row.path(commitments ? "bottleneck" : "need").asString(""),
+                        row.path(commitments ? "reportedBy" : "name").asString(""),
+                        area(row.path("area").asString(""))))
+                .filter(needRow -> !needRow.what().isBlank())
+                .toList();
+        needs.syncWithForm(it.initiative(), it.form(), told, calendar.dayOf(entry.at()));
+    }
+
+    private static @Nullable NeedArea area(String name) {
+        return Arrays.stream(NeedArea.values())
+                .filter(it -> it.name().equals(name))
+                .findFirst()
+                .orElse(null);
+    }
+}

@@ -1,0 +1,46 @@
+package org.hito.firms.need;
+
+import java.math.BigDecimal;
+import java.time.Clock;
+import java.util.Objects;
+import org.hito.audit.AuditStream;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
+import org.hito.platform.CurrentActor;
+import org.hito.platform.StateMoved;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/** Stores the outcome that a firm reports for the answer to its need. It can be recorded only once. */
+@Component
+public class NeedOutcomeRecorder {
+
+    private final NeedTable table;
+    private final AuditLog auditLog;
+    private final CurrentActor currentActor;
+    private final Clock clock;
+
+    NeedOutcomeRecorder(NeedTable table, AuditLog auditLog, CurrentActor currentActor, Clock clock) {
+        this.table = table;
+        this.auditLog = auditLog;
+        this.currentActor = currentActor;
+        this.clock = clock;
+    }
+
+    /** @param need an answered need */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void execute(Need need, BigDecimal gained, Contentment content) {
+        NeedAnswer needAnswer = Objects.requireNonNull(need.answer());
+        NeedAnswer.Outcome outcome = new NeedAnswer.Outcome(gained, content, clock.instant());
+        if (!table.outcome(needAnswer.id(), outcome, currentActor.get().person())) {
+            throw StateMoved.slip("problem.outcome-told");
+        }
+        auditLog.record(AuditEntry.of(AuditStream.initiative(need.initiative()), "business.outcome-told")
+                .with("need", need.id().toString())
+                .with("firm", need.firm() == null ? null : need.firm().name())
+                .with("what", need.what())
+                .with("gained", gained)
+                .with("content", content.name()));
+    }
+}

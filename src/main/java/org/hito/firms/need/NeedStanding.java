@@ -1,9 +1,0 @@
-package org.hito.firms.need;
-
-/** The status of a need. */
-public enum NeedStanding {
-    OPEN,
-    ANSWERED,
-    /** The initiative declined the need and gave a reason. */
-    NOT_ANSWERED
-}

@@ -1,0 +1,39 @@
+package org.hito.firms.network;
+
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.hito.initiative.OpenAtEnd;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.core.annotation.Order;
+import org.springframework.stereotype.Component;
+
+/** Lists the active networks that must be settled when an initiative closes. */
+@Component
+@Order(2)
+class OpenNetworksAtClosure implements OpenAtEnd {
+
+    private final FirmNetworks networks;
+    private final MessageSource messages;
+
+    OpenNetworksAtClosure(FirmNetworks networks, MessageSource messages) {
+        this.networks = networks;
+        this.messages = messages;
+    }
+
+    @Override
+    public List<Open> openItems(UUID initiative) {
+        return active(initiative)
+                .map(it -> Open.of(List.of(it.id()), text("firm-network.open", it.name())))
+                .toList();
+    }
+
+    private Stream<FirmNetwork> active(UUID initiative) {
+        return networks.of(initiative).stream().filter(it -> it.standing() == FirmNetwork.Standing.ACTIVE);
+    }
+
+    private String text(String key, Object... args) {
+        return messages.getMessage(key, args, LocaleContextHolder.getLocale());
+    }
+}

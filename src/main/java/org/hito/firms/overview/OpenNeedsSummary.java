@@ -1,0 +1,71 @@
+package org.hito.firms.overview;
+
+import java.util.List;
+import java.util.UUID;
+import org.hito.firms.need.Need;
+import org.hito.firms.need.NeedStatus;
+import org.hito.firms.need.Needs;
+import org.hito.initiative.BesideOverview;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.InitiativeAccess.Sight;
+import org.hito.initiative.OpenAtEnd;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.core.annotation.Order;
+import org.springframework.stereotype.Component;
+
+/**
+ * Shows the number of unanswered needs on an initiative's overview, to users who may read them, and when the initiative
+ * closes.
+ */
+@Component
+@Order(1)
+class OpenNeedsSummary implements BesideOverview, OpenAtEnd {
+
+    private final Needs needs;
+    private final InitiativeAccess access;
+    private final MessageSource messages;
+
+    OpenNeedsSummary(Needs needs, InitiativeAccess access, MessageSource messages) {
+        this.needs = needs;
+        this.access = access;
+        this.messages = messages;
+    }
+
+    @Override
+    public List<Line> beside(Initiative initiative) {
+        Sight sight = access.sight(initiative);
+        int open = sight == Sight.TEAM || sight == Sight.AUDIT
+                ? open(initiative.id()).size()
+                : 0;
+        if (open == 0) {
+            return List.of();
+        }
+        return List.of(new Line(
+                text("business.needs.title"),
+                text("business.needs.open", open),
+                "/initiatives/" + initiative.id() + "/needs"));
+    }
+
+    @Override
+    public List<Open> openItems(UUID initiative) {
+        List<Need> open = open(initiative);
+        return open.isEmpty()
+                ? List.of()
+                : List.of(Open.of(
+                        open.stream().map(Need::id).toList(),
+                        text("business.needs.title") + ": "
+                                + Open.list(open.stream().map(Need::what))));
+    }
+
+    private List<Need> open(UUID initiative) {
+        return needs.of(initiative).stream()
+                .filter(it -> it.standing() == NeedStatus.OPEN)
+                .toList();
+    }
+
+    private String text(String key, Object... args) {
+        return messages.getMessage(key, args, LocaleContextHolder.getLocale());
+    }
+}
