@@ -14,26 +14,26 @@ final class ChoiceCheck {
 
     private ChoiceCheck() {}
 
-    static Result tick(Question asked, JsonNode sent) {
+    static Result checkbox(FieldUnderCheck asked, JsonNode sent) {
         if (!sent.isBoolean()) {
             return asked.type();
         }
         if (asked.complete() && asked.field().required() && !sent.booleanValue()) {
-            return asked.refused("required", null, null, sent);
+            return asked.rejected("required", null, null, sent);
         }
         return asked.accepted(sent);
     }
 
-    static Result one(Question asked, JsonNode sent) {
+    static Result singleChoice(FieldUnderCheck asked, JsonNode sent) {
         if (!sent.isString()) {
             return asked.type();
         }
-        if (Question.blank(sent)) {
+        if (FieldUnderCheck.blank(sent)) {
             return asked.missing(JsonNodeFactory.instance.nullNode());
         }
         return asked.field().option(sent.stringValue()).isPresent()
                 ? asked.accepted(sent)
-                : asked.refused("option", null, null, null, notOffered(asked.field(), sent.stringValue()));
+                : asked.rejected("option", null, null, null, notOffered(asked.field(), sent.stringValue()));
     }
 
     private static Map<String, Object> notOffered(FormField field, String value) {
@@ -43,7 +43,7 @@ final class ChoiceCheck {
                 : Map.of();
     }
 
-    static Result some(Question asked, JsonNode sent) {
+    static Result multipleChoice(FieldUnderCheck asked, JsonNode sent) {
         if (!sent.isArray()) {
             return asked.type();
         }
@@ -53,23 +53,23 @@ final class ChoiceCheck {
                 return asked.type();
             }
             if (asked.field().option(item.stringValue()).isEmpty()) {
-                return asked.refused("option", null, null, null);
+                return asked.rejected("option", null, null, null);
             }
             chosen.add(item.stringValue());
         }
         return asked.strings(chosen);
     }
 
-    static Result documents(Question asked, JsonNode sent) {
+    static Result documents(FieldUnderCheck asked, JsonNode sent) {
         if (!sent.isArray()) {
             return asked.type();
         }
         if (sent.size() > asked.field().fileRule().max()) {
-            return asked.refused("max", asked.field().fileRule().max(), sent.size(), null);
+            return asked.rejected("max", asked.field().fileRule().max(), sent.size(), null);
         }
         Set<String> ids = new LinkedHashSet<>();
         for (JsonNode item : sent) {
-            if (!item.isString() || Question.blank(item) || item.stringValue().length() > LONGEST_ID) {
+            if (!item.isString() || FieldUnderCheck.blank(item) || item.stringValue().length() > LONGEST_ID) {
                 return asked.type();
             }
             ids.add(item.stringValue());

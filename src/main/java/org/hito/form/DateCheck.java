@@ -14,8 +14,8 @@ final class DateCheck {
 
     private DateCheck() {}
 
-    static Result of(Question asked, JsonNode sent) {
-        if (Question.blank(sent)) {
+    static Result of(FieldUnderCheck asked, JsonNode sent) {
+        if (FieldUnderCheck.blank(sent)) {
             return asked.missing(JsonNodeFactory.instance.nullNode());
         }
         if (!sent.isString() || !isDate(sent.stringValue())) {
@@ -23,10 +23,10 @@ final class DateCheck {
         }
         LocalDate date = LocalDate.parse(sent.stringValue());
         if (date.isBefore(FIRST_DATE)) {
-            return asked.refused("min", FIRST_DATE, date, null);
+            return asked.rejected("min", FIRST_DATE, date, null);
         }
         if (date.isAfter(FieldError.LAST_DATE)) {
-            return asked.refused("max", FieldError.LAST_DATE, date, null);
+            return asked.rejected("max", FieldError.LAST_DATE, date, null);
         }
         return asked.accepted(sent);
     }

@@ -44,13 +44,13 @@ final class ErrorIndex {
      */
     private record Place(String row, String group, Set<String> shared) {
 
-        String told(ViewNode node) {
+        String qualifiedLabel(ViewNode node) {
             boolean alone = group.isEmpty() || !shared.contains(node.label());
             return alone ? node.label() : group + ": " + node.label();
         }
 
         Place in(ViewNode group) {
-            return group.label().isBlank() ? this : new Place(row, told(group), shared);
+            return group.label().isBlank() ? this : new Place(row, qualifiedLabel(group), shared);
         }
     }
 
@@ -67,7 +67,7 @@ final class ErrorIndex {
 
     private void collect(List<ViewNode> nodes, Place place, List<FormView.ErrorLine> lines, Map<String, String> left) {
         for (ViewNode node : nodes) {
-            line(node.name(), node.id(), place.row() + place.told(node), node.hidden(), lines, left);
+            line(node.name(), node.id(), place.row() + place.qualifiedLabel(node), node.hidden(), lines, left);
             collect(node.children(), place.in(node), lines, left);
             for (ViewNode.ViewRow row : node.rows()) {
                 String name = (node.rowName().isEmpty() ? node.label() : node.rowName()) + " " + row.number();

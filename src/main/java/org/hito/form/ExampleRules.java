@@ -32,16 +32,16 @@ final class ExampleRules {
         }
         FormField field = FieldReader.field(component, "", false);
         if (field.validation().pattern() != null && component.path("properties").has("example")) {
-            passes(field, component.path("properties").path("example"), FormData.Mode.COMPLETE, "example", refuse);
+            passes(field, component.path("properties").path("example"), FormDataValidator.Mode.COMPLETE, "example", refuse);
         }
-        field.defaultValue().ifPresent(value -> passes(field, value, FormData.Mode.DRAFT, "defaultValue", refuse));
+        field.defaultValue().ifPresent(value -> passes(field, value, FormDataValidator.Mode.DRAFT, "defaultValue", refuse));
     }
 
     private static void passes(
-            FormField field, JsonNode value, FormData.Mode mode, String name, Consumer<SchemaReason> refuse) {
-        ValueCheck.Refusal refusal = ValueCheck.of(field, value, mode).error();
-        if (refusal != null) {
-            refuse.accept(SchemaReason.of("own-rules", name, refusal.code()));
+            FormField field, JsonNode value, FormDataValidator.Mode mode, String name, Consumer<SchemaReason> refuse) {
+        ValueCheck.Rejection rejection = ValueCheck.of(field, value, mode).error();
+        if (rejection != null) {
+            refuse.accept(SchemaReason.of("own-rules", name, rejection.code()));
         }
     }
 }

@@ -42,7 +42,7 @@ public enum FieldType {
     }
 
     /** Returns the names of the types that take input, separated by commas. */
-    static String answered() {
+    static String inputTypeNames() {
         return Stream.of(values())
                 .filter(it -> !it.isContainer() && it != TEXT && it != SEPARATOR)
                 .map(FieldType::camundaName)

@@ -102,19 +102,19 @@ public record FormField(
     }
 
     /** Counts the inputs that are visible without expanding anything. */
-    int questions() {
+    int visibleInputCount() {
         if (folded() || readonly || type == FieldType.TEXT || type == FieldType.SEPARATOR) {
             return 0;
         }
         return type.isContainer()
-                ? children.stream().mapToInt(FormField::questions).sum()
+                ? children.stream().mapToInt(FormField::visibleInputCount).sum()
                 : 1;
     }
 
     /** Returns the labels of its inputs, in order. */
-    List<String> asks() {
+    List<String> inputLabels() {
         return children.stream()
-                .flatMap(it -> it.type.isContainer() ? it.asks().stream() : Stream.of(it.label))
+                .flatMap(it -> it.type.isContainer() ? it.inputLabels().stream() : Stream.of(it.label))
                 .filter(it -> !it.isBlank())
                 .toList();
     }

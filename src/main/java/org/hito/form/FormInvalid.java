@@ -21,7 +21,7 @@ public class FormInvalid extends InvalidData {
 
     /** Whether a rule of the method is among the reasons. */
     @Override
-    public boolean refuses() {
+    public boolean countsAsRejection() {
         return fieldErrors.stream().anyMatch(FieldError::isByRule);
     }
 

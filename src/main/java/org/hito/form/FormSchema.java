@@ -21,7 +21,7 @@ public final class FormSchema {
      * @param key the answer's key; no form may use it
      * @param part the label of the group that contains it
      */
-    public record AskedBeside(String key, String part, String label, String help) {}
+    public record ExtraQuestion(String key, String part, String label, String help) {}
 
     private static final String ROW_NUMBER = "\\[\\d+]";
 
@@ -38,11 +38,11 @@ public final class FormSchema {
     /**
      * Parses a form. The last folder of {@code file} is the module that owns it, as in {@code forms/creation/x.form}.
      *
-     * @throws FormSchemaRefused listing everything that is not supported
+     * @throws UnsupportedFormSchemaException listing everything that is not supported
      */
     public static FormSchema read(String file, String json) {
-        ObjectNode form = SchemaRules.verified(file, json);
-        SchemaEdits.complete(form);
+        ObjectNode form = FormSchemaValidator.verified(file, json);
+        SchemaEdits.addDefaults(form);
         String[] folders = file.replace('\\', '/').split("/");
         return new FormSchema(folders.length > 1 ? folders[folders.length - 2] : "", form);
     }
@@ -71,7 +71,7 @@ public final class FormSchema {
 
     /** Whether it is filled in step by step. */
     public boolean inSteps() {
-        return fields.stream().anyMatch(it -> it.properties().containsKey(SchemaRules.STEP));
+        return fields.stream().anyMatch(it -> it.properties().containsKey(FormSchemaValidator.STEP));
     }
 
     /** Returns the field at a path of keys. Row numbers ({@code actors[2].name}) are ignored. */
@@ -114,7 +114,7 @@ public final class FormSchema {
     /** Returns a copy with this currency on the amounts whose currency depends on the form's subject. */
     public FormSchema inCurrency(String code) {
         ObjectNode copy = json();
-        SchemaEdits.give(copy.path("components"), code);
+        SchemaEdits.setCurrency(copy.path("components"), code);
         return new FormSchema(module, copy);
     }
 
@@ -165,21 +165,21 @@ public final class FormSchema {
     }
 
     /** Returns a copy with a default value in a field, which users may change. */
-    public FormSchema offering(String path, JsonNode answer) {
+    public FormSchema withDefault(String path, JsonNode answer) {
         ObjectNode copy = json();
         component(copy, path).set("defaultValue", answer);
         return new FormSchema(module, copy);
     }
 
     /** Returns a copy in which these fields are read-only. */
-    public FormSchema showing(Collection<String> paths) {
+    public FormSchema withReadOnly(Collection<String> paths) {
         ObjectNode copy = json();
         paths.forEach(path -> component(copy, path).put("readonly", true));
         return new FormSchema(module, copy);
     }
 
     /** Returns a copy with a different help text on a field, for help that depends on the form's subject. */
-    public FormSchema helping(String path, String text) {
+    public FormSchema withHelp(String path, String text) {
         ObjectNode copy = json();
         component(copy, path).put("description", text);
         return new FormSchema(module, copy);
@@ -230,7 +230,7 @@ public final class FormSchema {
     /** The same form for correcting stored values. It has no introduction, and accepts a stored value that is empty or too long. */
     public FormSchema correcting(ObjectNode stored) {
         ObjectNode copy = json();
-        SchemaEdits.accept((ArrayNode) copy.path("components"), stored);
+        SchemaEdits.relaxForStoredValues((ArrayNode) copy.path("components"), stored);
         return new FormSchema(module, copy);
     }
 
@@ -243,7 +243,7 @@ public final class FormSchema {
     }
 
     /** Returns a copy with an extra text field in its own group, before all other fields. */
-    public FormSchema asking(AskedBeside question) {
+    public FormSchema withExtraQuestion(ExtraQuestion question) {
         ObjectNode copy = json();
         ObjectNode part = ((ArrayNode) copy.path("components"))
                 .insertObject(0)
@@ -251,7 +251,7 @@ public final class FormSchema {
                 .put("id", "Field_Group_" + question.key())
                 .put("label", question.part());
         if (inSteps()) {
-            part.putObject("properties").put(SchemaRules.STEP, "true");
+            part.putObject("properties").put(FormSchemaValidator.STEP, "true");
         }
         ObjectNode text = part.putArray("components")
                 .addObject()

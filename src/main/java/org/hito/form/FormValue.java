@@ -51,7 +51,7 @@ public record FormValue(
                 .collect(Collectors.joining(", "));
     }
 
-    static FormValue words(FormField field, Kind kind, String text) {
+    static FormValue ofText(FormField field, Kind kind, String text) {
         return new FormValue(
                 field.path(), field.label(), kind, text, List.of(), List.of(), List.of(), List.of(), List.of());
     }

@@ -10,15 +10,15 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Converts form data to a read-only display: labels instead of keys, tables for lists, and no empty values. */
 public final class FormValues {
-    private final FormReader reader;
+    private final FormValueFormatter reader;
 
-    private FormValues(FormReader reader) {
+    private FormValues(FormValueFormatter reader) {
         this.reader = reader;
     }
 
     public static List<FormValue> of(
             FormSchema schema, ObjectNode data, FormDocuments documents, MessageSource messages, Locale locale) {
-        return new FormValues(new FormReader(messages, locale, documents)).level(schema.fields(), data);
+        return new FormValues(new FormValueFormatter(messages, locale, documents)).level(schema.fields(), data);
     }
 
     /** Formats one answer by its field's path, inside or outside a row. Empty if the form has no such field. */
@@ -29,9 +29,9 @@ public final class FormValues {
             FormDocuments documents,
             MessageSource messages,
             Locale locale) {
-        FormValues values = new FormValues(new FormReader(messages, locale, documents));
+        FormValues values = new FormValues(new FormValueFormatter(messages, locale, documents));
         return schema.field(path)
-                .map(it -> isEmpty(answer) ? FormValue.words(it, FormValue.Kind.LINE, "") : values.value(it, answer));
+                .map(it -> isEmpty(answer) ? FormValue.ofText(it, FormValue.Kind.LINE, "") : values.value(it, answer));
     }
 
     private List<FormValue> level(List<FormField> fields, JsonNode data) {
@@ -59,12 +59,12 @@ public final class FormValues {
             case LIST -> table(field, value);
             case FILES -> FormValue.documents(field, documents(value));
             case CHECKLIST, TAGLIST -> FormValue.items(field, items(field, value));
-            case TEXTAREA -> FormValue.words(field, FormValue.Kind.PROSE, reader.plain(field, value));
-            case NUMBER -> FormValue.words(field, FormValue.Kind.NUMBER, reader.plain(field, value));
-            case DATE -> FormValue.words(field, FormValue.Kind.DATE, reader.plain(field, value));
-            case CHECKBOX -> FormValue.words(field, FormValue.Kind.TICK, reader.plain(field, value));
-            case SELECT, RADIO -> FormValue.words(field, FormValue.Kind.CHOICE, reader.plain(field, value));
-            default -> FormValue.words(field, FormValue.Kind.LINE, reader.plain(field, value));
+            case TEXTAREA -> FormValue.ofText(field, FormValue.Kind.PROSE, reader.plain(field, value));
+            case NUMBER -> FormValue.ofText(field, FormValue.Kind.NUMBER, reader.plain(field, value));
+            case DATE -> FormValue.ofText(field, FormValue.Kind.DATE, reader.plain(field, value));
+            case CHECKBOX -> FormValue.ofText(field, FormValue.Kind.TICK, reader.plain(field, value));
+            case SELECT, RADIO -> FormValue.ofText(field, FormValue.Kind.CHOICE, reader.plain(field, value));
+            default -> FormValue.ofText(field, FormValue.Kind.LINE, reader.plain(field, value));
         };
     }
 
@@ -102,7 +102,7 @@ public final class FormValues {
                 JsonNode value = column.in(row);
                 line.add(
                         isEmpty(value)
-                                ? FormValue.words(column.field(), FormValue.Kind.LINE, "")
+                                ? FormValue.ofText(column.field(), FormValue.Kind.LINE, "")
                                 : value(column.field(), value));
             }
             cells.add(line);

@@ -22,7 +22,7 @@ public record FormView(
         String title,
         List<ViewNode> nodes,
         List<ErrorLine> summary,
-        Map<String, Known> known,
+        Map<String, PrefilledAnswer> known,
         Map<String, GridView> grids) {
     /** A form with more visible inputs than this is too long for one page. */
     private static final int LONG = 18;
@@ -36,15 +36,15 @@ public record FormView(
      * @param source that form's title
      * @param files the documents that it refers to
      */
-    public record Known(JsonNode answer, String source, List<FormDocument> files) {
+    public record PrefilledAnswer(JsonNode answer, String source, List<FormDocument> files) {
 
-        public Known(JsonNode answer, String source) {
+        public PrefilledAnswer(JsonNode answer, String source) {
             this(answer, source, List.of());
         }
     }
 
     /** Returns a copy that shows where prefilled answers come from. */
-    public FormView telling(Map<String, Known> told) {
+    public FormView withPrefillSources(Map<String, PrefilledAnswer> told) {
         return new FormView(id, title, nodes, summary, told, grids);
     }
 
@@ -59,13 +59,13 @@ public record FormView(
 
     /** Returns the title of the form from which a field was prefilled; empty if there is none or the user changed the value. */
     public String source(ViewNode node) {
-        Known told = known.get(node.field().path());
-        return told != null && node.says(told.answer()) ? told.source() : "";
+        PrefilledAnswer told = known.get(node.field().path());
+        return told != null && node.showsAnswer(told.answer()) ? told.source() : "";
     }
 
     /** Returns the documents from another form that can be chosen for a field, except those already attached. */
     public List<FormDocument> given(ViewNode node) {
-        Known told = known.get(node.field().path());
+        PrefilledAnswer told = known.get(node.field().path());
         return told == null
                 ? List.of()
                 : told.files().stream()
@@ -97,7 +97,7 @@ public record FormView(
         List<ViewNode> groups = nodes.stream().filter(ViewNode::part).toList();
         boolean tooLong = groups.size() > 1
                 && groups.size() + lead().size() == nodes.size()
-                && nodes.stream().mapToInt(it -> it.field().questions()).sum() >= LONG;
+                && nodes.stream().mapToInt(it -> it.field().visibleInputCount()).sum() >= LONG;
         return said || tooLong ? groups : List.of();
     }
 
@@ -136,7 +136,7 @@ public record FormView(
         return of(schema, data, errors, FormDocuments.NONE, messages, locale);
     }
 
-    /** @param data the values to show: initial data, a draft or the submitted data ({@link FormData#overlay}) */
+    /** @param data the values to show: initial data, a draft or the submitted data ({@link FormDataValidator#overlay}) */
     public static FormView of(
             FormSchema schema,
             ObjectNode data,
@@ -145,7 +145,7 @@ public record FormView(
             MessageSource messages,
             Locale locale) {
         ErrorIndex index = new ErrorIndex(errors, messages, locale);
-        ViewBuilder builder = new ViewBuilder(new FormReader(messages, locale, documents), index);
+        FormViewBuilder builder = new FormViewBuilder(new FormValueFormatter(messages, locale, documents), index);
         List<ViewNode> nodes = builder.nodes(schema, data);
         return new FormView(schema.id(), schema.title(), nodes, index.lines(nodes, schema), Map.of(), Map.of());
     }

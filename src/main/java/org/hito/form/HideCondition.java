@@ -140,7 +140,7 @@ public final class HideCondition {
         Map<String, @Nullable Object> context = new HashMap<>();
         for (String key : reads) {
             JsonNode value = level.get(key);
-            context.put(key, value == null ? null : PlainValue.of(value));
+            context.put(key, value == null ? null : FeelValues.of(value));
         }
         Boolean known = decided.get(context);
         if (known != null) {

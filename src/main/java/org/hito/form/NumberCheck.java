@@ -16,7 +16,7 @@ final class NumberCheck {
 
     private NumberCheck() {}
 
-    static Result of(Question asked, JsonNode sent) {
+    static Result of(FieldUnderCheck asked, JsonNode sent) {
         int decimals = asked.field().validation().decimalDigits();
         if (!sent.isNumber() || (sent.isFloatingPointNumber() && !Double.isFinite(sent.asDouble(Double.NaN)))) {
             return unreadable(asked);
@@ -29,8 +29,8 @@ final class NumberCheck {
                     digits > READABLE_DIGITS ? number.round(new MathContext(3)).toString() : number;
             BigDecimal limit = BigDecimal.TEN.pow(WHOLE_DIGITS).subtract(BigDecimal.ONE);
             return number.signum() > 0
-                    ? asked.refused("max", limit, shortened, null)
-                    : asked.refused("min", limit.negate(), shortened, null);
+                    ? asked.rejected("max", limit, shortened, null)
+                    : asked.rejected("min", limit.negate(), shortened, null);
         }
         if (number.scale() > decimals) {
             return unreadable(asked);
@@ -39,14 +39,14 @@ final class NumberCheck {
         BigDecimal min = asked.field().validation().min();
         BigDecimal max = asked.field().validation().max();
         if (asked.complete() && min != null && number.compareTo(min) < 0) {
-            return asked.refused("min", min, number, value);
+            return asked.rejected("min", min, number, value);
         }
         if (asked.complete() && max != null && number.compareTo(max) > 0) {
-            return asked.refused("max", max, number, value);
+            return asked.rejected("max", max, number, value);
         }
         BigDecimal step = asked.field().validation().increment();
         if (asked.complete() && step != null && number.remainder(step).signum() != 0) {
-            return asked.refused(
+            return asked.rejected(
                     "pattern", null, null, value, Map.of("kind", "increment", "example", near(number, step)));
         }
         return asked.accepted(value);
@@ -58,14 +58,14 @@ final class NumberCheck {
         return below.toPlainString() + " · " + below.add(step).toPlainString();
     }
 
-    private static Result unreadable(Question asked) {
+    private static Result unreadable(FieldUnderCheck asked) {
         FormField field = asked.field();
         Map<String, Object> words = !field.money()
                 ? Map.of()
                 : field.currency()
                         .<Map<String, Object>>map(it -> Map.of("kind", "money", "example", it))
                         .orElse(Map.of("kind", "amount"));
-        return asked.refused("type", field.validation().decimalDigits(), null, null, words);
+        return asked.rejected("type", field.validation().decimalDigits(), null, null, words);
     }
 
     /** Returns the same node type that parsing the number again would produce. */

@@ -27,7 +27,7 @@ final class ParameterReader {
     ParameterReader(MultiValueMap<String, String> params, boolean keepEmptyRows) {
         this.params = params;
         this.keepEmptyRows = keepEmptyRows;
-        this.shown = new HashSet<>(values(FormBody.SHOWN));
+        this.shown = new HashSet<>(values(HtmlFormDecoder.SHOWN));
         params.keySet().forEach(this::noteRow);
         shown.forEach(this::noteRow);
     }

@@ -16,7 +16,7 @@ final class SchemaEdits {
     private SchemaEdits() {}
 
     /** Writes the default maximum lengths and row counts into the schema, so that clients know what will be rejected. */
-    static void complete(JsonNode form) {
+    static void addDefaults(JsonNode form) {
         for (JsonNode node : form.path("components")) {
             ObjectNode component = (ObjectNode) node;
             FieldType type = type(component);
@@ -26,7 +26,7 @@ final class SchemaEdits {
                         .put("maxLength", type == FieldType.TEXTFIELD ? TEXTFIELD_LENGTH : TEXTAREA_LENGTH);
             }
             if (type == FieldType.TEXTFIELD) {
-                ModelerDefaults.spellOut(component);
+                ModelerDefaults.addExplicitPattern(component);
             }
             if (type == FieldType.LIST) {
                 component.put(
@@ -34,7 +34,7 @@ final class SchemaEdits {
                         component.path("defaultRepetitions").asInt(1));
                 component.put("allowAddRemove", component.path("allowAddRemove").asBoolean(false));
             }
-            complete(component);
+            addDefaults(component);
         }
     }
 
@@ -90,13 +90,13 @@ final class SchemaEdits {
         }
     }
 
-    static void give(JsonNode components, String currency) {
+    static void setCurrency(JsonNode components, String currency) {
         for (JsonNode component : components) {
             if (component.path("properties") instanceof ObjectNode properties
                     && properties.path(FormField.CURRENCY).asString("").equals(FormField.GIVEN)) {
                 properties.put(FormField.CURRENCY, currency);
             }
-            give(component.path("components"), currency);
+            setCurrency(component.path("components"), currency);
         }
     }
 
@@ -133,7 +133,7 @@ final class SchemaEdits {
     }
 
     /** Removes the plain texts, and relaxes the rules that the stored values would break. */
-    static void accept(ArrayNode components, ObjectNode stored) {
+    static void relaxForStoredValues(ArrayNode components, ObjectNode stored) {
         components.removeIf(it -> it.path("type").asString("").equals("text"));
         for (JsonNode component : components) {
             JsonNode value = stored.path(component.path("key").asString(""));

@@ -23,7 +23,7 @@ final class TextCheck {
 
     private TextCheck() {}
 
-    static Result of(Question asked, JsonNode sent) {
+    static Result of(FieldUnderCheck asked, JsonNode sent) {
         if (!sent.isString()) {
             return asked.type();
         }
@@ -31,7 +31,7 @@ final class TextCheck {
         Integer shortest = asked.field().validation().minLength();
         String raw = sent.stringValue();
         if (longest != null && raw.length() > 8 * longest + 1000) {
-            return asked.refused("maxLength", longest, raw.length(), null);
+            return asked.rejected("maxLength", longest, raw.length(), null);
         }
         boolean manyLines = asked.field().type() == FieldType.TEXTAREA;
         String text = PlainText.of(read(asked.field(), raw));
@@ -43,18 +43,18 @@ final class TextCheck {
         }
         FieldPattern pattern = asked.field().validation().pattern();
         if (asked.complete() && pattern != null && isActivity(asked.field()) && !pattern.accepts(text)) {
-            return asked.refused("pattern", null, null, NODES.stringNode(text), ofActivity(text));
+            return asked.rejected("pattern", null, null, NODES.stringNode(text), ofActivity(text));
         }
         int length = text.codePointCount(0, text.length());
         StringNode value = NODES.stringNode(text);
         if (longest != null && length > longest) {
-            return asked.refused("maxLength", longest, length, value);
+            return asked.rejected("maxLength", longest, length, value);
         }
         if (asked.complete() && shortest != null && length < shortest) {
-            return asked.refused("minLength", shortest, length, value);
+            return asked.rejected("minLength", shortest, length, value);
         }
         if (asked.complete() && pattern != null && !pattern.accepts(text)) {
-            return asked.refused(
+            return asked.rejected(
                     "pattern",
                     null,
                     null,
@@ -64,7 +64,7 @@ final class TextCheck {
         TaxId mistyped = asked.complete() ? mistyped(asked.field(), text) : null;
         return mistyped == null
                 ? asked.accepted(value)
-                : asked.refused(
+                : asked.rejected(
                         "pattern", null, null, value, Map.of("kind", "checkDigit", "example", mistyped.toString()));
     }
 
@@ -80,21 +80,21 @@ final class TextCheck {
 
     /** Normalises a time of day, whether it comes from a page or from the REST API. */
     private static String read(FormField field, String raw) {
-        return held(field) == TypedText.HOUR ? TypedText.HOUR.read(raw) : raw;
+        return textKind(field) == TypedText.HOUR ? TypedText.HOUR.read(raw) : raw;
     }
 
     private static boolean isActivity(FormField field) {
-        return held(field) == TypedText.ACTIVITY;
+        return textKind(field) == TypedText.ACTIVITY;
     }
 
-    private static @Nullable TypedText held(FormField field) {
+    private static @Nullable TypedText textKind(FormField field) {
         return TypedText.named(field.properties().getOrDefault(TypedText.PROPERTY, ""))
                 .orElse(null);
     }
 
     /** If the user typed words instead of a code, suggests the matching activity classes. */
     private static Map<String, Object> ofActivity(String text) {
-        List<ActivityClass> found = ActivityClasses.found(text, TOLD);
+        List<ActivityClass> found = ActivityClasses.search(text, TOLD);
         return found.isEmpty()
                 ? Map.of("kind", "noActivity")
                 : Map.of(

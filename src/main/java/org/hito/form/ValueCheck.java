@@ -9,16 +9,16 @@ final class ValueCheck {
     private ValueCheck() {}
 
     /** Why a value was rejected. */
-    record Refusal(String code, Map<String, Object> args) {}
+    record Rejection(String code, Map<String, Object> args) {}
 
     /**
      * @param value the typed answer; null if it is missing or was rejected
      * @param seen the value that the hide conditions of later fields see
      */
-    record Result(@Nullable JsonNode value, @Nullable JsonNode seen, @Nullable Refusal error) {}
+    record Result(@Nullable JsonNode value, @Nullable JsonNode seen, @Nullable Rejection error) {}
 
-    static Result of(FormField field, @Nullable JsonNode sent, FormData.Mode mode) {
-        Question asked = new Question(field, mode == FormData.Mode.COMPLETE);
+    static Result of(FormField field, @Nullable JsonNode sent, FormDataValidator.Mode mode) {
+        FieldUnderCheck asked = new FieldUnderCheck(field, mode == FormDataValidator.Mode.COMPLETE);
         if (sent == null || sent.isNull()) {
             return asked.missing(sent);
         }
@@ -26,9 +26,9 @@ final class ValueCheck {
             case TEXTFIELD, TEXTAREA -> TextCheck.of(asked, sent);
             case NUMBER -> NumberCheck.of(asked, sent);
             case DATE -> DateCheck.of(asked, sent);
-            case CHECKBOX -> ChoiceCheck.tick(asked, sent);
-            case SELECT, RADIO -> ChoiceCheck.one(asked, sent);
-            case CHECKLIST, TAGLIST -> ChoiceCheck.some(asked, sent);
+            case CHECKBOX -> ChoiceCheck.checkbox(asked, sent);
+            case SELECT, RADIO -> ChoiceCheck.singleChoice(asked, sent);
+            case CHECKLIST, TAGLIST -> ChoiceCheck.multipleChoice(asked, sent);
             case FILES -> ChoiceCheck.documents(asked, sent);
             case GROUP, LIST, TEXT, SEPARATOR -> throw new IllegalArgumentException(field.path() + " holds no value");
         };

@@ -55,7 +55,7 @@ public record ViewNode(
 
     /** Returns the name of the template fragment that renders it. */
     public String kind() {
-        return field.readonly() && !field.type().isContainer() ? "readonly" : Findings.kind(field);
+        return field.readonly() && !field.type().isContainer() ? "readonly" : ValidationCollector.kind(field);
     }
 
     public String label() {
@@ -109,7 +109,7 @@ public record ViewNode(
 
     /** Whether it is a step of a form that is filled in step by step. */
     public boolean step() {
-        return field.properties().containsKey(SchemaRules.STEP);
+        return field.properties().containsKey(FormSchemaValidator.STEP);
     }
 
     /** Whether it can be a step of a form: a labelled group that is not conditional. */
@@ -124,13 +124,13 @@ public record ViewNode(
 
     /** Whether a collapsed section must be shown open, because it has content or errors. */
     public boolean unfolded() {
-        return anyFailed() || filled() || grown();
+        return anyFailed() || filled() || hasAddedRows();
     }
 
     /** Whether the user added a row, even an empty one. */
-    private boolean grown() {
+    private boolean hasAddedRows() {
         return rows.size() > Math.max(1, field.rowRule().defaultRows())
-                || children.stream().anyMatch(ViewNode::grown);
+                || children.stream().anyMatch(ViewNode::hasAddedRows);
     }
 
     /** Whether it or any nested field has an answer. Default values do not count. */
@@ -150,20 +150,20 @@ public record ViewNode(
 
     /** Returns the labels of its inputs. */
     public List<String> asks() {
-        return field.asks();
+        return field.inputLabels();
     }
 
     /** Whether it shows exactly this answer. */
-    boolean says(JsonNode answer) {
+    boolean showsAnswer(JsonNode answer) {
         return switch (field.type()) {
             case GROUP ->
                 children.stream()
-                        .allMatch(it -> it.says(
+                        .allMatch(it -> it.showsAnswer(
                                 it.field().hasKey() ? answer.path(it.field().key()) : answer));
             case LIST ->
                 rows.size() == answer.size()
                         && rows.stream().allMatch(row -> row.children().stream()
-                                .allMatch(it -> it.says(
+                                .allMatch(it -> it.showsAnswer(
                                         it.field().hasKey()
                                                 ? answer.path(row.index())
                                                         .path(it.field().key())
@@ -200,15 +200,15 @@ public record ViewNode(
     public boolean open() {
         boolean blank =
                 value.isEmpty() && documents.isEmpty() && options.stream().noneMatch(ViewOption::chosen);
-        return !hidden && (wanted() && blank || inside(ViewNode::open));
+        return !hidden && (needsAnswer() && blank || inside(ViewNode::open));
     }
 
     /** Whether it or any nested field is required. */
     public boolean mustBeAnswered() {
-        return !hidden && (wanted() || inside(ViewNode::mustBeAnswered));
+        return !hidden && (needsAnswer() || inside(ViewNode::mustBeAnswered));
     }
 
-    private boolean wanted() {
+    private boolean needsAnswer() {
         return required() && !field.readonly() && !field.type().isContainer();
     }
 

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.hito.form.FormField;
 import org.hito.form.FormSchema;
-import org.hito.form.FormSchemaRefused;
+import org.hito.form.UnsupportedFormSchemaException;
 import org.hito.platform.NotFound;
 import org.hito.platform.ReadOnce;
 import org.hito.platform.SearchWords;
@@ -51,7 +51,7 @@ public class FormWords {
             return form.schema()
                     .localised(texts.of(form, LocaleContextHolder.getLocale()))
                     .title();
-        } catch (NotFound | FormSchemaRefused unavailable) {
+        } catch (NotFound | UnsupportedFormSchemaException unavailable) {
             return id;
         }
     }

@@ -112,6 +112,6 @@ class ChoiceAnswersTest {
         assertThat(errors(complete(one, "{'a':[]}"))).containsExactly("a required");
         assertThat(errors(complete(one, "{'a':['x','y']}"))).containsExactly("a max");
         assertThat(complete(one, "{'a':['x']}").documents())
-                .containsExactly(new FormOutcome.NamedDocument("a", ".pdf", "x"));
+                .containsExactly(new FormValidationResult.NamedDocument("a", ".pdf", "x"));
     }
 }

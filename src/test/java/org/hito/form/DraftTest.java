@@ -17,7 +17,7 @@ class DraftTest {
 
     @Test
     void completenessIsNotAskedFor() {
-        FormOutcome outcome = draft(schema, "{'name':'Ene','size':0,'code':'aa','agreed':false}");
+        FormValidationResult outcome = draft(schema, "{'name':'Ene','size':0,'code':'aa','agreed':false}");
 
         assertThat(outcome.ok()).isTrue();
         assertThat(outcome.data()).isEqualTo(TestForms.json("{'name':'Ene','size':0,'code':'aa','agreed':false}"));
@@ -26,7 +26,7 @@ class DraftTest {
 
     @Test
     void whatHasTheRightTypeIsKeptBesideWhatHasNot() {
-        FormOutcome outcome = draft(schema, "{'name':'Ene','size':'muchas','approved':true}");
+        FormValidationResult outcome = draft(schema, "{'name':'Ene','size':'muchas','approved':true}");
 
         assertThat(errors(outcome)).containsExactly("size type", "approved unknown");
         assertThat(outcome.data()).isEqualTo(TestForms.json("{'name':'Ene'}"));

@@ -29,8 +29,8 @@ class FieldsTemplateTest {
     }
 
     private FormView refused(String sent) {
-        FormOutcome outcome = TestForms.complete(schema, sent, INITIAL);
-        ObjectNode shown = FormData.overlay(schema, TestForms.json(sent), TestForms.json(INITIAL));
+        FormValidationResult outcome = TestForms.complete(schema, sent, INITIAL);
+        ObjectNode shown = FormDataValidator.overlay(schema, TestForms.json(sent), TestForms.json(INITIAL));
         return FormView.of(schema, shown, outcome.errors(), documents(), TestForms.messages(), TestForms.SPANISH);
     }
 
@@ -233,17 +233,17 @@ class FieldsTemplateTest {
                 + "'conditions':[{'rating':3},{'rating':4}],'place':{'city':'Medellín'},'evidence':['d2']}";
         String html = Page.fields(refused(data));
 
-        ObjectNode sent = FormBody.decode(schema, Browser.submit(html), TestForms.json(INITIAL));
+        ObjectNode sent = HtmlFormDecoder.decode(schema, Browser.submit(html), TestForms.json(INITIAL));
 
-        assertThat(TestForms.errors(FormData.check(schema, sent, TestForms.json(INITIAL), FormData.Mode.DRAFT)))
+        assertThat(TestForms.errors(FormDataValidator.check(schema, sent, TestForms.json(INITIAL), FormDataValidator.Mode.DRAFT)))
                 .isEmpty();
-        assertThat(FormData.check(schema, sent, TestForms.json(INITIAL), FormData.Mode.DRAFT)
+        assertThat(FormDataValidator.check(schema, sent, TestForms.json(INITIAL), FormDataValidator.Mode.DRAFT)
                         .data())
-                .isEqualTo(FormData.check(
+                .isEqualTo(FormDataValidator.check(
                                 schema,
                                 TestForms.json(data.replace("'agreed'", "'axes':[],'agreed'")),
                                 TestForms.json(INITIAL),
-                                FormData.Mode.DRAFT)
+                                FormDataValidator.Mode.DRAFT)
                         .data());
     }
 

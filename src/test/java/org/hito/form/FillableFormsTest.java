@@ -60,7 +60,7 @@ class FillableFormsTest {
         FormSchema schema = schema(file);
         ObjectNode data = filler.level(schema.fields());
 
-        FormOutcome outcome = FormData.check(schema, data, NODES.objectNode(), FormData.Mode.COMPLETE);
+        FormValidationResult outcome = FormDataValidator.check(schema, data, NODES.objectNode(), FormDataValidator.Mode.COMPLETE);
 
         assertThat(outcome.errors()).isEmpty();
     }

@@ -43,7 +43,7 @@ class FormsOfTheProductTest {
 
         ObjectNode answers = SchemaOnlyClient.answer(schema.json().path("components"));
 
-        assertThat(FormData.check(schema, answers, none, FormData.Mode.COMPLETE).errors())
+        assertThat(FormDataValidator.check(schema, answers, none, FormDataValidator.Mode.COMPLETE).errors())
                 .isEmpty();
     }
 

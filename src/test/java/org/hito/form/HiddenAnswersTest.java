@@ -47,7 +47,7 @@ class HiddenAnswersTest {
             =kind                             | {'kind':'A'}            | false
             """)
     void conditionsDecide(String condition, String sent, boolean hides) {
-        FormOutcome outcome = complete(whyHiddenBy(condition), sent);
+        FormValidationResult outcome = complete(whyHiddenBy(condition), sent);
 
         assertThat(errors(outcome).contains("why required")).isEqualTo(!hides);
     }
@@ -63,7 +63,7 @@ class HiddenAnswersTest {
 
     @Test
     void aDraftLosesItQuietly() {
-        FormOutcome outcome = draft(whyHiddenBy("=kind = \"A\""), "{'kind':'A','why':'porque'}");
+        FormValidationResult outcome = draft(whyHiddenBy("=kind = \"A\""), "{'kind':'A','why':'porque'}");
 
         assertThat(outcome.ok()).isTrue();
         assertThat(outcome.data()).hasToString("{\"kind\":\"A\"}");

@@ -31,13 +31,13 @@ class HostileDataTest {
         for (int i = 0; i < CASES; i++) {
             ObjectNode sent = object(random, 4);
             ObjectNode initial = object(random, 3);
-            FormData.Mode mode = FormData.Mode.values()[random.nextInt(2)];
+            FormDataValidator.Mode mode = FormDataValidator.Mode.values()[random.nextInt(2)];
 
-            FormOutcome outcome = FormData.check(schema, sent, initial, mode);
+            FormValidationResult outcome = FormDataValidator.check(schema, sent, initial, mode);
             if (i % 10 == 0) {
                 FormView.of(schema, sent, outcome.errors(), TestForms.messages(), TestForms.SPANISH);
                 FormValues.of(schema, sent, FormDocuments.NONE, TestForms.messages(), TestForms.SPANISH);
-                FormData.overlay(schema, sent, initial);
+                FormDataValidator.overlay(schema, sent, initial);
             }
 
             boolean unknown = hasUnknown(schema.fields(), sent);
@@ -57,7 +57,7 @@ class HostileDataTest {
         }
         sent.put("y".repeat(100_000), 1);
 
-        List<FieldError> errors = FormData.check(schema, sent, NODES.objectNode(), FormData.Mode.DRAFT)
+        List<FieldError> errors = FormDataValidator.check(schema, sent, NODES.objectNode(), FormDataValidator.Mode.DRAFT)
                 .errors();
 
         assertThat(errors).hasSize(1000).allMatch(error -> error.field().length() <= 200);

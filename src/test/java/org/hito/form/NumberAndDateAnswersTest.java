@@ -28,7 +28,7 @@ class NumberAndDateAnswersTest {
     @ParameterizedTest
     @ValueSource(strings = {"3", "3.0", "3e0", "0.3e1"})
     void aWholeNumberMayBeWrittenInAnyWay(String value) {
-        FormOutcome outcome = complete(whole, "{'a':" + value + "}");
+        FormValidationResult outcome = complete(whole, "{'a':" + value + "}");
 
         assertThat(outcome.ok()).isTrue();
         assertThat(outcome.data().path("a").isIntegralNumber()).isTrue();
@@ -54,11 +54,11 @@ class NumberAndDateAnswersTest {
     void numbersNoJsonTextCanHoldAreRefusedToo() {
         for (double value : new double[] {Double.NaN, Double.POSITIVE_INFINITY, Double.NEGATIVE_INFINITY}) {
             ObjectNode sent = TestForms.JSON.createObjectNode().put("a", value);
-            assertThat(errors(FormData.check(money, sent, TestForms.JSON.createObjectNode(), FormData.Mode.COMPLETE)))
+            assertThat(errors(FormDataValidator.check(money, sent, TestForms.JSON.createObjectNode(), FormDataValidator.Mode.COMPLETE)))
                     .containsExactly("a type");
         }
         ObjectNode huge = TestForms.JSON.createObjectNode().put("a", new BigDecimal("1e999999999"));
-        assertThat(errors(FormData.check(money, huge, TestForms.JSON.createObjectNode(), FormData.Mode.DRAFT)))
+        assertThat(errors(FormDataValidator.check(money, huge, TestForms.JSON.createObjectNode(), FormDataValidator.Mode.DRAFT)))
                 .containsExactly("a type");
     }
 

@@ -42,7 +42,7 @@ class ReadOnlyAnswersTest {
     void theirValuesComeFromTheInitialData() {
         String initial = "{'reference':'IC-1','round':2,'team':{'director':'Ana'},'milestones':[{'phase':'I'}]}";
 
-        FormOutcome outcome = complete(schema, "{'name':'Energía'}", initial);
+        FormValidationResult outcome = complete(schema, "{'name':'Energía'}", initial);
 
         assertThat(outcome.ok()).isTrue();
         assertThat(outcome.data())
@@ -64,7 +64,7 @@ class ReadOnlyAnswersTest {
                         + "[{'type':'textfield','key':'seat','label':'S','readonly':true},"
                         + "{'type':'textfield','key':'person','label':'P'}]}");
 
-        assertThat(FormData.overlay(
+        assertThat(FormDataValidator.overlay(
                         seats,
                         TestForms.json("{'reference':'forged','seats':[{'person':'Ana'}]}"),
                         TestForms.json("{'reference':'IC-1','seats':[{'seat':'A','person':'?'},{'seat':'B'}]}")))

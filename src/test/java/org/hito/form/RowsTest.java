@@ -60,7 +60,7 @@ class RowsTest {
 
     @Test
     void prefilledRowsAreAnsweredInTheirOrder() {
-        FormOutcome outcome = complete(
+        FormValidationResult outcome = complete(
                 fixed,
                 "{'seats':[{'person':'Ana'},{'person':'Luis'}]}",
                 "{'seats':[{'seat':'Alcaldía'},{'seat':'Universidad'}]}");

@@ -232,13 +232,13 @@ class SchemaRefusalTest {
                 "{'type':'number','key':'c','increment':0}");
 
         assertThat(problems(form)).extracting(SchemaProblem::field).containsExactly("a", "b", "c");
-        assertThat(catchThrowableOfType(FormSchemaRefused.class, () -> FormSchema.read("x.form", form)))
+        assertThat(catchThrowableOfType(UnsupportedFormSchemaException.class, () -> FormSchema.read("x.form", form)))
                 .hasMessageContaining("x.form: b: Add at least one option");
     }
 
     private static List<SchemaProblem> problems(String json) {
-        FormSchemaRefused refused = catchThrowableOfType(
-                FormSchemaRefused.class, () -> FormSchema.read("forms/creation/sample.form", json));
+        UnsupportedFormSchemaException refused = catchThrowableOfType(
+                UnsupportedFormSchemaException.class, () -> FormSchema.read("forms/creation/sample.form", json));
         assertThat(refused).isNotNull();
         return refused.problems();
     }

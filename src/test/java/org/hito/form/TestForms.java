@@ -39,20 +39,20 @@ final class TestForms {
         return (ObjectNode) JSON.readTree(quoted(text));
     }
 
-    static FormOutcome complete(FormSchema schema, String sent) {
-        return FormData.check(schema, json(sent), json("{}"), FormData.Mode.COMPLETE);
+    static FormValidationResult complete(FormSchema schema, String sent) {
+        return FormDataValidator.check(schema, json(sent), json("{}"), FormDataValidator.Mode.COMPLETE);
     }
 
-    static FormOutcome complete(FormSchema schema, String sent, String initial) {
-        return FormData.check(schema, json(sent), json(initial), FormData.Mode.COMPLETE);
+    static FormValidationResult complete(FormSchema schema, String sent, String initial) {
+        return FormDataValidator.check(schema, json(sent), json(initial), FormDataValidator.Mode.COMPLETE);
     }
 
-    static FormOutcome draft(FormSchema schema, String sent) {
-        return FormData.check(schema, json(sent), json("{}"), FormData.Mode.DRAFT);
+    static FormValidationResult draft(FormSchema schema, String sent) {
+        return FormDataValidator.check(schema, json(sent), json("{}"), FormDataValidator.Mode.DRAFT);
     }
 
     /** Errors as {@code field code}, in the order found. */
-    static List<String> errors(FormOutcome outcome) {
+    static List<String> errors(FormValidationResult outcome) {
         return outcome.errors().stream()
                 .map(error -> error.field() + " " + error.code())
                 .toList();

@@ -80,7 +80,7 @@ class TextAnswersTest {
     void aStoredTextWithControlCharactersIsAcceptedUnchangedAndCleaned() {
         ObjectNode stored = TestForms.JSON.createObjectNode().put("a", "Acta\u0007\nfinal");
 
-        FormOutcome outcome = FormData.check(line, stored, stored, FormData.Mode.COMPLETE);
+        FormValidationResult outcome = FormDataValidator.check(line, stored, stored, FormDataValidator.Mode.COMPLETE);
 
         assertThat(outcome.errors()).isEmpty();
         assertThat(outcome.data().path("a").stringValue()).isEqualTo("Acta final");
@@ -127,8 +127,8 @@ class TextAnswersTest {
         ObjectNode sent = TestForms.JSON.createObjectNode().put("a", "x".repeat(10_000_000));
         ObjectNode none = TestForms.JSON.createObjectNode();
 
-        for (FormData.Mode mode : FormData.Mode.values()) {
-            FormOutcome outcome = FormData.check(line, sent, none, mode);
+        for (FormDataValidator.Mode mode : FormDataValidator.Mode.values()) {
+            FormValidationResult outcome = FormDataValidator.check(line, sent, none, mode);
             assertThat(errors(outcome)).containsExactly("a maxLength");
             assertThat(outcome.data()).isEmpty();
         }

@@ -160,15 +160,15 @@ class TypedAnswersTest {
         for (int i = 0; i < more.length; i += 2) {
             params.add(more[i], more[i + 1]);
         }
-        return FormBody.decode(schema, params);
+        return HtmlFormDecoder.decode(schema, params);
     }
 
     private static ObjectNode kept(FormSchema schema, ObjectNode sent) {
-        return FormData.check(schema, sent, json("{}"), FormData.Mode.COMPLETE).data();
+        return FormDataValidator.check(schema, sent, json("{}"), FormDataValidator.Mode.COMPLETE).data();
     }
 
     private static String refused(FormSchema schema, ObjectNode sent) {
-        return FormData.check(schema, sent, json("{}"), FormData.Mode.COMPLETE).errors().stream()
+        return FormDataValidator.check(schema, sent, json("{}"), FormDataValidator.Mode.COMPLETE).errors().stream()
                 .map(it -> it.message(TestForms.messages(), TestForms.SPANISH))
                 .findFirst()
                 .orElse("");

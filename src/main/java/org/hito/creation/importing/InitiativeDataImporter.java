@@ -9,7 +9,7 @@ import java.util.UUID;
 import java.util.function.UnaryOperator;
 import org.hito.creation.phase.Registrations;
 import org.hito.finance.contribution.PhaseContributions;
-import org.hito.form.FormData;
+import org.hito.form.FormDataValidator;
 import org.hito.organisation.register.ActorFacts;
 import org.hito.organisation.register.ActorRegister;
 import org.hito.organisation.register.ActorTaxIds;
@@ -176,7 +176,7 @@ class InitiativeDataImporter {
     /** Builds the registration answers that the initiative would have had. */
     private ObjectNode registration(BringInInitiativeForm form, ObjectNode data) {
         ObjectNode registration =
-                FormData.carriedOver(forms.latest(Registrations.FORM).schema(), data);
+                FormDataValidator.carriedOver(forms.latest(Registrations.FORM).schema(), data);
         form.planned().forEach((phase, day) -> registration.put("planned" + phase.milestone(), day.toString()));
         return registration;
     }

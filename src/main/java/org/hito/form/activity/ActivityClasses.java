@@ -51,7 +51,7 @@ public final class ActivityClasses {
      * Finds the classes that contain every word, in singular or plural, or whose code starts with the text. The best and
      * shortest matches come first.
      */
-    public static List<ActivityClass> found(String typed, int most) {
+    public static List<ActivityClass> search(String typed, int most) {
         String plain = PlainName.of(typed);
         List<String> asked = words(plain).map(ActivityClasses::singular).toList();
         if (asked.isEmpty()) {
@@ -86,8 +86,8 @@ public final class ActivityClasses {
     }
 
     /** Resolves input to one class: by its name, by its code and name, or by words that match no other class. */
-    public static Optional<ActivityClass> meant(String typed) {
-        List<ActivityClass> found = found(typed, 2);
+    public static Optional<ActivityClass> resolve(String typed) {
+        List<ActivityClass> found = search(typed, 2);
         boolean one = found.size() == 1
                 || !found.isEmpty() && PlainName.of(found.get(0).name()).equals(PlainName.of(typed));
         return one

@@ -10,25 +10,25 @@ import tools.jackson.databind.node.ObjectNode;
 public final class ModelerDefaults {
 
     /** @param holds the name of the kind of text, which pages normalise */
-    public record Spelled(String pattern, String example, String holds) {}
+    public record PatternDefault(String pattern, String example, String holds) {}
 
     /** An email address as browsers accept it, and a phone number with its country code and optional spacing. */
-    private static final Map<String, Spelled> BY_TYPE = Map.of(
+    private static final Map<String, PatternDefault> BY_TYPE = Map.of(
             "email",
-                    new Spelled(
+                    new PatternDefault(
                             "^[a-zA-Z0-9.!#$%&'*+/=?^_`{|}~-]+@[a-zA-Z0-9-]+(\\.[a-zA-Z0-9-]+)*$",
                             "nombre@correo.co", "mail"),
-            "phone", new Spelled("^(\\+|00)[1-9][0-9 ()-]{5,24}$", "+57 604 123 4567", "phone"));
+            "phone", new PatternDefault("^(\\+|00)[1-9][0-9 ()-]{5,24}$", "+57 604 123 4567", "phone"));
 
     private ModelerDefaults() {}
 
     /** @param validationType as Modeler writes it */
-    public static Optional<Spelled> pattern(String validationType) {
+    public static Optional<PatternDefault> pattern(String validationType) {
         return Optional.ofNullable(BY_TYPE.get(validationType));
     }
 
     /** Adds the pattern and an example to a text field that uses one of Modeler's predefined validation types. */
-    public static void spellOut(ObjectNode field) {
+    public static void addExplicitPattern(ObjectNode field) {
         pattern(field.path("validate").path("validationType").asString("")).ifPresent(it -> {
             field.withObjectProperty("validate").put("pattern", it.pattern());
             ObjectNode properties = field.withObjectProperty("properties");

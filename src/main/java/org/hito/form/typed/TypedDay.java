@@ -1,11 +1,11 @@
 package org.hito.form.typed;
 
-import static org.hito.form.typed.DateWords.FULL_YEAR;
-import static org.hito.form.typed.DateWords.GAP;
-import static org.hito.form.typed.DateWords.MONTH_NAME;
-import static org.hito.form.typed.DateWords.YEAR;
-import static org.hito.form.typed.DateWords.match;
-import static org.hito.form.typed.DateWords.patterns;
+import static org.hito.form.typed.DatePatterns.FULL_YEAR;
+import static org.hito.form.typed.DatePatterns.GAP;
+import static org.hito.form.typed.DatePatterns.MONTH_NAME;
+import static org.hito.form.typed.DatePatterns.YEAR;
+import static org.hito.form.typed.DatePatterns.match;
+import static org.hito.form.typed.DatePatterns.patterns;
 
 import java.time.DateTimeException;
 import java.time.LocalDate;
@@ -53,7 +53,7 @@ public final class TypedDay {
         if (typed.length() > MAX_LENGTH || typed.chars().noneMatch(Character::isDigit)) {
             return Optional.empty();
         }
-        String text = WEEKDAY_OR_TIME.matcher(DateWords.normalise(typed)).replaceAll("");
+        String text = WEEKDAY_OR_TIME.matcher(DatePatterns.normalise(typed)).replaceAll("");
         try {
             return day(text, order).map(DateRange::of).or(() -> TypedPeriod.read(text, kind));
         } catch (DateTimeException noSuchDay) {
@@ -68,8 +68,8 @@ public final class TypedDay {
         return match(order == DateOrder.DMY ? DAY_FIRST : MONTH_FIRST, text)
                 .or(() -> match(UNAMBIGUOUS, text))
                 .map(it -> LocalDate.of(
-                        DateWords.year(it.group("year")),
-                        DateWords.month(it.group("month")),
+                        DatePatterns.year(it.group("year")),
+                        DatePatterns.month(it.group("month")),
                         Integer.parseInt(it.group("day"))));
     }
 }

@@ -1,11 +1,11 @@
 package org.hito.form.typed;
 
-import static org.hito.form.typed.DateWords.FULL_YEAR;
-import static org.hito.form.typed.DateWords.GAP;
-import static org.hito.form.typed.DateWords.MONTH_NAME;
-import static org.hito.form.typed.DateWords.YEAR;
-import static org.hito.form.typed.DateWords.match;
-import static org.hito.form.typed.DateWords.patterns;
+import static org.hito.form.typed.DatePatterns.FULL_YEAR;
+import static org.hito.form.typed.DatePatterns.GAP;
+import static org.hito.form.typed.DatePatterns.MONTH_NAME;
+import static org.hito.form.typed.DatePatterns.YEAR;
+import static org.hito.form.typed.DatePatterns.match;
+import static org.hito.form.typed.DatePatterns.patterns;
 
 import java.time.YearMonth;
 import java.util.List;
@@ -64,19 +64,19 @@ public final class TypedPeriod {
 
     private TypedPeriod() {}
 
-    /** The year, if the text is nothing but a year and its {@link Marks}. */
+    /** The year, if the text is nothing but a year and its {@link FootnoteMarks}. */
     public static Optional<Integer> wholeYear(String typed) {
-        return match(YEARS, DateWords.normalise(Marks.strip(typed))).map(TypedPeriod::year);
+        return match(YEARS, DatePatterns.normalise(FootnoteMarks.strip(typed))).map(TypedPeriod::year);
     }
 
     /** Whether the text names a month, quarter or semester without its year. Bare digits do not count. */
     public static boolean isPartOfYear(String typed) {
-        return match(PARTS_OF_YEAR, DateWords.normalise(Marks.strip(typed))).isPresent();
+        return match(PARTS_OF_YEAR, DatePatterns.normalise(FootnoteMarks.strip(typed))).isPresent();
     }
 
     /** Whether the text is a year and a number, such as {@code 2025-2} or {@code 2025-II}, that does not say what it counts. */
     public static Optional<Numeral> numeral(String typed) {
-        String text = DateWords.normalise(typed);
+        String text = DatePatterns.normalise(typed);
         return match(ARABIC, text)
                 .map(it -> it.group("number").length() == 1 ? Numeral.ONE_DIGIT : Numeral.TWO_DIGITS)
                 .or(() -> match(ROMAN, text).map(it -> Numeral.ROMAN));
@@ -97,7 +97,7 @@ public final class TypedPeriod {
                 .or(() -> match(ROMAN, text)
                         .map(it -> numbered(it, kind == PeriodKind.MONTH ? PeriodKind.QUARTER : kind)))
                 .or(() -> match(MONTHS, text)
-                        .map(it -> PeriodKind.MONTH.range(year(it), DateWords.month(it.group("month")))))
+                        .map(it -> PeriodKind.MONTH.range(year(it), DatePatterns.month(it.group("month")))))
                 .or(() -> match(NAMED, text).map(it -> numbered(it, kind(it.group("kind")))))
                 .or(() -> match(SPANS, text).flatMap(TypedPeriod::span));
     }
@@ -106,7 +106,7 @@ public final class TypedPeriod {
         String number = period.group("number");
         return kind.range(
                 year(period),
-                Character.isDigit(number.charAt(0)) ? Integer.parseInt(number) : DateWords.position(number, ORDINALS));
+                Character.isDigit(number.charAt(0)) ? Integer.parseInt(number) : DatePatterns.position(number, ORDINALS));
     }
 
     private static PeriodKind kind(String word) {
@@ -121,8 +121,8 @@ public final class TypedPeriod {
 
     /** "2021 Nov - Ene" is rejected, because the year may belong to either month. */
     private static Optional<DateRange> span(Matcher span) {
-        int from = DateWords.month(span.group("from"));
-        int until = DateWords.month(span.group("month"));
+        int from = DatePatterns.month(span.group("from"));
+        int until = DatePatterns.month(span.group("month"));
         return from > until && span.start("year") == 0
                 ? Optional.empty()
                 : Optional.of(DateRange.ofMonths(
@@ -130,6 +130,6 @@ public final class TypedPeriod {
     }
 
     private static int year(Matcher period) {
-        return DateWords.year(period.group("year"));
+        return DatePatterns.year(period.group("year"));
     }
 }

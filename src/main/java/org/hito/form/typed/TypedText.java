@@ -29,7 +29,7 @@ public enum TypedText {
     PHONE {
         @Override
         public String read(String typed) {
-            return seen(typed)
+            return withoutInvisible(typed)
                     .replaceFirst("(?i)^tel[.:]*", "")
                     .replaceAll("\\p{Pd}", "-")
                     .replaceAll("[./]", " ")
@@ -40,7 +40,7 @@ public enum TypedText {
     MAIL {
         @Override
         public String read(String typed) {
-            return seen(typed)
+            return withoutInvisible(typed)
                     .strip()
                     .replaceFirst("^[^<>]*<([^<>]*)>[.,;]*$", "$1")
                     .replaceFirst("(?i)^(?:mailto|smtp):([^?]*).*", "$1")
@@ -51,14 +51,14 @@ public enum TypedText {
     HOUR {
         @Override
         public String read(String typed) {
-            return TypedHour.read(seen(typed)).orElse(typed);
+            return TypedHour.read(withoutInvisible(typed)).orElse(typed);
         }
     },
     /** A class of economic activity. A typed name is converted to its code. */
     ACTIVITY {
         @Override
         public String read(String typed) {
-            String text = seen(typed).strip().replaceFirst("(?i)^" + LIST + " *", "");
+            String text = withoutInvisible(typed).strip().replaceFirst("(?i)^" + LIST + " *", "");
             if (text.length() > LONGEST_ACTIVITY) {
                 return typed;
             }
@@ -66,7 +66,7 @@ public enum TypedText {
                 // an unknown code is changed so that the field's pattern rejects it, like unmatched words
                 return ActivityClasses.of(text).map(ActivityClass::code).orElse(LIST + " " + text);
             }
-            return ActivityClasses.meant(text).map(ActivityClass::code).orElse(typed);
+            return ActivityClasses.resolve(text).map(ActivityClass::code).orElse(typed);
         }
 
         @Override
@@ -104,7 +104,7 @@ public enum TypedText {
     }
 
     /** Replaces every kind of space with a plain one, and removes invisible characters copied from mails or web pages. */
-    private static String seen(String typed) {
+    private static String withoutInvisible(String typed) {
         return typed.replaceAll("[\\p{Z}\\s]", " ").replaceAll("\\p{C}", "");
     }
 }

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.form.FormSchema;
-import org.hito.form.FormSchemaRefused;
+import org.hito.form.UnsupportedFormSchemaException;
 import org.hito.platform.NotFound;
 import org.hito.workflow.engine.ShippedModels;
 import org.hito.workflow.region.ModelFiles;
@@ -166,7 +166,7 @@ record DraftFile(String name, SortedMap<String, byte[]> own) {
     Optional<FormSchema> schema() {
         try {
             return exists() ? Optional.of(FormSchema.read(name, new String(content(), UTF_8))) : Optional.empty();
-        } catch (FormSchemaRefused invalid) {
+        } catch (UnsupportedFormSchemaException invalid) {
             return Optional.empty();
         }
     }

@@ -9,9 +9,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.hito.command.NotACommand;
 import org.hito.form.FieldError;
-import org.hito.form.FormBody;
-import org.hito.form.FormData;
-import org.hito.form.FormOutcome;
+import org.hito.form.HtmlFormDecoder;
+import org.hito.form.FormDataValidator;
+import org.hito.form.FormValidationResult;
 import org.hito.form.FormView;
 import org.hito.modelling.comparison.ReleaseComparison;
 import org.hito.modelling.release.ModelRelease;
@@ -164,9 +164,9 @@ class GuidedChangePages {
         TypedForm typed = TypedForm.of(prompt.schema(), prompt.initial(), parameters);
         List<FieldError> errors = List.of();
         try {
-            if ("save".equals(parameters.getFirst(FormBody.ACTION))) {
-                FormOutcome answers =
-                        FormData.check(prompt.schema(), typed.data(), prompt.initial(), FormData.Mode.COMPLETE);
+            if ("save".equals(parameters.getFirst(HtmlFormDecoder.ACTION))) {
+                FormValidationResult answers =
+                        FormDataValidator.check(prompt.schema(), typed.data(), prompt.initial(), FormDataValidator.Mode.COMPLETE);
                 if (answers.ok()) {
                     DraftFile changed = change.apply(answers.data());
                     List<ModelFault> problems = drafts.newProblems(release, changed);

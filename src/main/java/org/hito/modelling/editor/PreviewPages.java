@@ -6,8 +6,8 @@ import java.util.Optional;
 import org.hito.command.NotACommand;
 import org.hito.form.FieldError;
 import org.hito.form.FieldType;
-import org.hito.form.FormBody;
-import org.hito.form.FormData;
+import org.hito.form.HtmlFormDecoder;
+import org.hito.form.FormDataValidator;
 import org.hito.form.FormField;
 import org.hito.form.FormSchema;
 import org.hito.form.FormTexts;
@@ -76,9 +76,9 @@ class PreviewPages {
             Locale locale) {
         load(id, name, element, model, locale).ifPresent(schema -> {
             TypedForm typed = TypedForm.of(schema, JsonNodeFactory.instance.objectNode(), parameters);
-            boolean check = "check".equals(parameters.getFirst(FormBody.ACTION));
+            boolean check = "check".equals(parameters.getFirst(HtmlFormDecoder.ACTION));
             List<FieldError> errors = check
-                    ? FormData.check(schema, typed.data(), typed.initial(), FormData.Mode.COMPLETE).errors().stream()
+                    ? FormDataValidator.check(schema, typed.data(), typed.initial(), FormDataValidator.Mode.COMPLETE).errors().stream()
                             .filter(error -> schema.field(error.field())
                                     .filter(PreviewPages::needsInitiative)
                                     .isEmpty())

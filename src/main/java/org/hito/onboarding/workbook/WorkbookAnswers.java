@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.hito.form.FieldError;
-import org.hito.form.FormBody;
+import org.hito.form.HtmlFormDecoder;
 import org.hito.form.FormField;
 import org.hito.form.FormOption;
 import org.hito.form.RowRule;
@@ -62,7 +62,7 @@ final class WorkbookAnswers {
                 .filter(it ->
                         !parameters.containsKey(it.getKey()) && it.getValue().isString())
                 .forEach(it -> parameters.add(it.getKey(), it.getValue().stringValue()));
-        ObjectNode data = FormBody.decode(form.schema(), parameters, form.initial());
+        ObjectNode data = HtmlFormDecoder.decode(form.schema(), parameters, form.initial());
         origins.forEach((path, origin) -> review(path, origin, data));
         return data;
     }

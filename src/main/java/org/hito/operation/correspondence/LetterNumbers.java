@@ -65,7 +65,7 @@ class LetterNumbers {
 
     /** The form's own hint is true only of a new letter. */
     FormSchema hintForCorrection(StoredRow letter, FormSchema form) {
-        return form.helping(
+        return form.withHelp(
                 "number", messages.getMessage("letters.number.kept", null, LocaleContextHolder.getLocale()));
     }
 

@@ -4,8 +4,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.hito.form.FieldError;
-import org.hito.form.FormData;
-import org.hito.form.FormOutcome;
+import org.hito.form.FormDataValidator;
+import org.hito.form.FormValidationResult;
 import org.hito.form.FormSchema;
 import org.hito.organisation.contact.ContactPerson;
 import org.hito.organisation.sheet.HeadingWords.Topic;
@@ -81,8 +81,8 @@ final class ContactCells {
                 wrong.isEmpty() ? null : PARTIAL);
     }
 
-    private FormOutcome check(ObjectNode sent) {
-        return FormData.check(form, sent, JsonNodeFactory.instance.objectNode(), FormData.Mode.COMPLETE);
+    private FormValidationResult check(ObjectNode sent) {
+        return FormDataValidator.check(form, sent, JsonNodeFactory.instance.objectNode(), FormDataValidator.Mode.COMPLETE);
     }
 
     /** An empty answer is no consent. */

@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.form.FieldError;
-import org.hito.form.FormData;
-import org.hito.form.FormOutcome;
+import org.hito.form.FormDataValidator;
+import org.hito.form.FormValidationResult;
 import org.hito.form.FormSchema;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.ChainLink;
@@ -55,7 +55,7 @@ final class LineCheck {
         ObjectNode sent = sent(line, errors);
         List<String> untold =
                 Stream.of("anchor", "constituted").filter(it -> !sent.has(it)).toList();
-        FormOutcome outcome = FormData.check(schema, sent, json.createObjectNode(), FormData.Mode.COMPLETE);
+        FormValidationResult outcome = FormDataValidator.check(schema, sent, json.createObjectNode(), FormDataValidator.Mode.COMPLETE);
         outcome.errors().stream().filter(it -> !unread.contains(it.field())).forEach(it -> errors.add(withWords(it)));
         String taxId = sent.path("taxId").asString("");
         TaxIdRule.wrong(taxId).ifPresent(errors::add);

@@ -12,8 +12,8 @@ import org.hito.document.Documents;
 import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.Contributions;
 import org.hito.finance.ledger.Spendings;
-import org.hito.form.FormData;
-import org.hito.form.FormOutcome;
+import org.hito.form.FormDataValidator;
+import org.hito.form.FormValidationResult;
 import org.hito.project.register.Project;
 import org.hito.workflow.engine.DeployedForms;
 import org.hito.workflow.task.FormEntries;
@@ -110,8 +110,8 @@ class ProjectFiles {
         Locale locale = LocaleContextHolder.getLocale();
         DeployedForms.DeployedForm form = forms.in(entry.deployment(), entry.form());
         String use = form.schema().localised(texts.of(form, locale)).title();
-        FormData.check(form.schema(), entry.data(), entry.data(), FormData.Mode.DRAFT).documents().stream()
-                .map(FormOutcome.NamedDocument::id)
+        FormDataValidator.check(form.schema(), entry.data(), entry.data(), FormDataValidator.Mode.DRAFT).documents().stream()
+                .map(FormValidationResult.NamedDocument::id)
                 .forEach(it -> uses.putIfAbsent(it, use));
     }
 }

@@ -120,7 +120,7 @@ public class RecordInitiativeExpense implements FormCommand<Initiative, RecordIn
                 .withUnits("amount", SOURCE, currencies);
         return form.offering(
                 options.isEmpty()
-                        ? schema.helping(
+                        ? schema.withHelp(
                                 SOURCE,
                                 messages.getMessage("quick.expense.none", null, LocaleContextHolder.getLocale()))
                         : schema);

@@ -75,7 +75,7 @@ public class RecordInitiativeMeasurement implements FormCommand<Initiative, Meas
         FormSchema schema = withUnits(form.schema().withChoice(INDICATOR, options(all)), all);
         return form.offering(
                 all.isEmpty()
-                        ? schema.helping(
+                        ? schema.withHelp(
                                 INDICATOR,
                                 messages.getMessage("quick.measurement.none", null, LocaleContextHolder.getLocale()))
                         : schema);

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.hito.form.typed.DateOrder;
 import org.hito.form.typed.DateRange;
-import org.hito.form.typed.Marks;
+import org.hito.form.typed.FootnoteMarks;
 import org.hito.form.typed.PeriodKind;
 import org.hito.form.typed.TypedDay;
 import org.hito.form.typed.TypedPeriod;
@@ -51,7 +51,7 @@ public final class DateColumn {
                 .filter(it -> it.date() == null)
                 .map(Cell::text)
                 .distinct()
-                .map(Marks::strip)
+                .map(FootnoteMarks::strip)
                 .toList();
         return new DateColumn(
                 Convention.decide(
@@ -70,7 +70,7 @@ public final class DateColumn {
     }
 
     static Optional<DateRange> anyReading(String marked) {
-        String text = Marks.strip(marked);
+        String text = FootnoteMarks.strip(marked);
         return TypedDay.read(text, DateOrder.DMY, PeriodKind.MONTH)
                 .or(() -> TypedDay.read(text, DateOrder.MDY, PeriodKind.MONTH))
                 .or(() -> text.indexOf('V') < 0 && text.indexOf('v') < 0
@@ -101,7 +101,7 @@ public final class DateColumn {
                 && cell.text().endsWith(".1")) {
             return Reading.unread(cell, ValueError.NOT_A_DATE);
         }
-        String text = Marks.strip(cell.text());
+        String text = FootnoteMarks.strip(cell.text());
         if (weeks && NUMBERED_WEEK.matcher(text).matches()) {
             return Reading.unread(cell, ValueError.NUMBERED_WEEK);
         }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.hito.form.typed.DecimalSign;
-import org.hito.form.typed.Marks;
+import org.hito.form.typed.FootnoteMarks;
 import org.hito.form.typed.TypedNumber;
 import org.hito.spreadsheet.table.Cell;
 import org.hito.spreadsheet.table.NamedCurrency;
@@ -145,7 +145,7 @@ public final class NumberColumn {
         }
         return text.powerOfTen(unit)
                 .map(it ->
-                        Reading.of(TypedNumber.plain(value.get().scaleByPowerOfTen(it)), Marks.isMarked(cell.text())))
+                        Reading.of(TypedNumber.plain(value.get().scaleByPowerOfTen(it)), FootnoteMarks.isMarked(cell.text())))
                 .orElseGet(() -> Reading.unread(cell, ValueError.OTHER_UNIT));
     }
 

@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.hito.form.typed.DecimalSign;
-import org.hito.form.typed.Marks;
+import org.hito.form.typed.FootnoteMarks;
 import org.hito.form.typed.TypedNumber;
 import org.hito.form.typed.TypedQuantity;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +28,7 @@ record NumberText(boolean negative, String prefix, String digits, @Nullable Inte
         if (cell.length() > MAX_LENGTH) {
             return Optional.empty();
         }
-        String text = Marks.strip(cell);
+        String text = FootnoteMarks.strip(cell);
         Matcher enclosed = PARENTHESES.matcher(text);
         Matcher parts = PARTS.matcher(enclosed.matches() ? enclosed.replaceFirst("$1-$2$3") : text);
         if (!parts.matches()) {

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.form.typed.DateRange;
-import org.hito.form.typed.Marks;
+import org.hito.form.typed.FootnoteMarks;
 import org.hito.form.typed.PeriodKind;
 import org.hito.form.typed.TypedPeriod;
 import org.hito.platform.PlainName;
@@ -125,7 +125,7 @@ public final class PeriodParts {
 
     /** Turns "2" under "Semestre" into "S2". */
     private static Cell labelled(Cell part, String heading) {
-        String text = Marks.strip(part.text());
+        String text = FootnoteMarks.strip(part.text());
         if (namesWeeks(heading) && NUMERAL.matcher(text).matches()) {
             return Cell.of(heading + " " + text);
         }
@@ -149,7 +149,7 @@ public final class PeriodParts {
         boolean complete = DateColumn.anyReading(part.text())
                 .filter(it -> it.first().getYear() == year || it.last().getYear() == year)
                 .isPresent();
-        return complete ? part : Cell.of(year + "-" + Marks.strip(part.text()));
+        return complete ? part : Cell.of(year + "-" + FootnoteMarks.strip(part.text()));
     }
 
     private static Optional<Cell> withDay(Cell month, String day) {
@@ -159,8 +159,8 @@ public final class PeriodParts {
     }
 
     private static Cell withMarkOf(List<Cell> cells, Cell period) {
-        return cells.stream().map(Cell::text).anyMatch(Marks::isMarked)
-                ? Cell.of(Marks.strip(period.text()) + "*")
+        return cells.stream().map(Cell::text).anyMatch(FootnoteMarks::isMarked)
+                ? Cell.of(FootnoteMarks.strip(period.text()) + "*")
                 : period;
     }
 

@@ -152,7 +152,7 @@ public class CorrectRecord
     }
 
     private TaskForms.Handed askingGrounds(TaskForms.Handed form) {
-        return form.asking(new FormSchema.AskedBeside(GROUNDS, text("part"), text("grounds"), text("help")));
+        return form.asking(new FormSchema.ExtraQuestion(GROUNDS, text("part"), text("grounds"), text("help")));
     }
 
     private String text(String key) {

@@ -1,6 +1,6 @@
 package org.hito.workflow.correction;
 
-import org.hito.form.FormSchema.AskedBeside;
+import org.hito.form.FormSchema.ExtraQuestion;
 import org.hito.workflow.task.TaskForms;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -20,7 +20,7 @@ public class CorrectionGrounds {
     }
 
     public TaskForms.Handed askedIn(TaskForms.Handed handed) {
-        return handed.asking(new AskedBeside(KEY, text("part"), text("label"), text("help")));
+        return handed.asking(new ExtraQuestion(KEY, text("part"), text("label"), text("help")));
     }
 
     /** Removes the reason from the answers and returns it. */

@@ -2,7 +2,7 @@ package org.hito.workflow.engine;
 
 import java.util.Optional;
 import org.hito.form.FormSchema;
-import org.hito.form.FormSchemaRefused;
+import org.hito.form.UnsupportedFormSchemaException;
 import org.hito.platform.NotFound;
 
 /** Loads deployed forms. A running process keeps the forms that were deployed with its model. */
@@ -26,7 +26,7 @@ public interface DeployedForms {
     default Optional<DeployedForm> find(String processDefinitionId, String formId) {
         try {
             return Optional.of(of(processDefinitionId, formId));
-        } catch (NotFound | FormSchemaRefused unavailable) {
+        } catch (NotFound | UnsupportedFormSchemaException unavailable) {
             return Optional.empty();
         }
     }

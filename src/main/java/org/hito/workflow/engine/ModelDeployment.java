@@ -17,7 +17,7 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
 import org.hito.form.FormSchema;
-import org.hito.form.FormSchemaRefused;
+import org.hito.form.UnsupportedFormSchemaException;
 import org.hito.platform.Sha256;
 import org.hito.platform.StateMoved;
 import org.hito.platform.startup.StartupRefused;
@@ -130,7 +130,7 @@ public class ModelDeployment implements SmartLifecycle {
             if (name.endsWith(".form") && !regional.contains(name)) {
                 try {
                     FormSchema.read(name, new String(content, StandardCharsets.UTF_8));
-                } catch (FormSchemaRefused refused) {
+                } catch (UnsupportedFormSchemaException refused) {
                     refused.problems().forEach(it -> problems.add(it.toString()));
                 }
             }

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.hito.form.FormData;
+import org.hito.form.FormDataValidator;
 import org.hito.form.FormSchema;
 import org.hito.platform.web.Moments;
 import org.hito.workflow.engine.DeployedForms;
@@ -176,7 +176,7 @@ class TaskChanges {
     }
 
     private ObjectNode carryOver(ObjectNode draft, OpenTask task) {
-        ObjectNode carried = FormData.carriedOver(task.form.orElseThrow(), draft);
+        ObjectNode carried = FormDataValidator.carriedOver(task.form.orElseThrow(), draft);
         jdbc.sql("UPDATE inbox_draft SET data = ? WHERE task = ?")
                 .params(carried.toString(), task.row.id())
                 .update();

@@ -9,7 +9,7 @@ import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.hito.form.FieldType;
-import org.hito.form.FormData;
+import org.hito.form.FormDataValidator;
 import org.hito.form.FormField;
 import org.hito.form.FormSchema;
 import org.hito.form.FormView;
@@ -40,7 +40,7 @@ public class KnownAnswers {
      * @param rows the initial values of each new row, by field path
      * @param told the same values with the form that they come from, by path
      */
-    public record Known(ObjectNode data, Map<String, JsonNode> rows, Map<String, FormView.Known> told) {}
+    public record Known(ObjectNode data, Map<String, JsonNode> rows, Map<String, FormView.PrefilledAnswer> told) {}
 
     private final List<GivenAnswers> given;
     private final JsonMapper json;
@@ -56,7 +56,7 @@ public class KnownAnswers {
         Search search = new Search(initiative, title, known);
         search.among(schema.fields(), false);
         // An earlier form may allow values that this one rejects.
-        ObjectNode fitting = FormData.check(schema, known.data(), known.data(), FormData.Mode.DRAFT)
+        ObjectNode fitting = FormDataValidator.check(schema, known.data(), known.data(), FormDataValidator.Mode.DRAFT)
                 .data();
         known.told().keySet().removeIf(it -> !fitting.has(it) && !known.rows().containsKey(it));
         known.told().putAll(search.offered);
@@ -68,7 +68,7 @@ public class KnownAnswers {
         private final UnaryOperator<String> title;
         private final Known known;
         private final Map<String, JsonNode> forms = new HashMap<>();
-        private final Map<String, FormView.Known> offered = new HashMap<>();
+        private final Map<String, FormView.PrefilledAnswer> offered = new HashMap<>();
 
         Search(UUID initiative, UnaryOperator<String> title, Known known) {
             this.initiative = initiative;
@@ -95,7 +95,7 @@ public class KnownAnswers {
             if (answer.isMissingNode() || answer.isContainer() && answer.isEmpty()) {
                 return;
             }
-            known.told().put(field.path(), new FormView.Known(answer, title.apply(form(from))));
+            known.told().put(field.path(), new FormView.PrefilledAnswer(answer, title.apply(form(from))));
             if (inRows) {
                 known.rows().put(field.path(), answer);
             } else {
@@ -106,7 +106,7 @@ public class KnownAnswers {
         private void offer(FormField field, String from) {
             JsonNode files = found(from);
             if (!files.isEmpty()) {
-                offered.put(field.path(), new FormView.Known(files, title.apply(form(from))));
+                offered.put(field.path(), new FormView.PrefilledAnswer(files, title.apply(form(from))));
             }
         }
 

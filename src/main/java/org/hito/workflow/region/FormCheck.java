@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.hito.form.FormField;
 import org.hito.form.FormSchema;
-import org.hito.form.FormSchemaRefused;
+import org.hito.form.UnsupportedFormSchemaException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 import org.springframework.util.StringUtils;
@@ -51,7 +51,7 @@ final class FormCheck {
         FormSchema form;
         try {
             form = FormSchema.read(file, new String(content, StandardCharsets.UTF_8));
-        } catch (FormSchemaRefused refused) {
+        } catch (UnsupportedFormSchemaException refused) {
             refused.problems().forEach(it -> faults.add(ModelFault.error(file, it.field(), "form", it.cause())));
             return;
         }

@@ -29,7 +29,7 @@ import org.hito.form.FieldType;
 import org.hito.form.FormField;
 import org.hito.form.FormOption;
 import org.hito.form.FormSchema;
-import org.hito.form.FormSchemaRefused;
+import org.hito.form.UnsupportedFormSchemaException;
 
 /** The variables that a chamber adds to one process: the form answers that it reads, and the results of its own tables and external tasks. */
 public final class OwnVariables {
@@ -246,7 +246,7 @@ public final class OwnVariables {
                     ? List.of()
                     : editable(FormSchema.read(path, new String(content, StandardCharsets.UTF_8))
                             .fields());
-        } catch (FormSchemaRefused invalid) {
+        } catch (UnsupportedFormSchemaException invalid) {
             return List.of();
         }
     }

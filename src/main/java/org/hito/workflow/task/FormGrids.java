@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.hito.form.FormBody;
+import org.hito.form.HtmlFormDecoder;
 import org.hito.form.FormField;
 import org.hito.form.FormSchema;
 import org.hito.form.GridView;
@@ -49,14 +49,14 @@ class FormGrids {
     /** An import never submits the form: the user sees the new rows first. */
     void importRows(
             FormSchema schema, MultiValueMap<String, String> params, MultiValueMap<String, MultipartFile> files) {
-        String action = params.getFirst(FormBody.ACTION);
+        String action = params.getFirst(HtmlFormDecoder.ACTION);
         for (FormField list : grids(schema)) {
             String pasted = Objects.requireNonNullElse(params.getFirst(PASTED + list.key()), "");
             MultipartFile sent = files.getFirst(FILE + list.key());
             MultipartFile file = sent == null || sent.isEmpty() ? null : sent;
             boolean pending = (file != null || !pasted.isBlank()) && !"discard".equals(action);
             if (pending || ("import:" + list.key()).equals(action)) {
-                params.set(FormBody.ACTION, "refresh");
+                params.set(HtmlFormDecoder.ACTION, "refresh");
                 request.setAttribute(REPORT + list.key(), importInto(schema, list, params, pasted, file));
             }
         }
@@ -84,7 +84,7 @@ class FormGrids {
             MultiValueMap<String, String> params,
             String pasted,
             @Nullable MultipartFile file) {
-        JsonNode existing = FormBody.decode(schema, params).path(list.key());
+        JsonNode existing = HtmlFormDecoder.decode(schema, params).path(list.key());
         try {
             GridRows.Imported imported = read(list, existing, pasted, file);
             int total = existing.size() + imported.rows().size();

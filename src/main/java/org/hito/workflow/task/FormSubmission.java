@@ -12,9 +12,9 @@ import org.hito.command.InputChecks;
 import org.hito.command.FormDataRequest;
 import org.hito.document.Documents;
 import org.hito.form.FieldError;
-import org.hito.form.FormData;
+import org.hito.form.FormDataValidator;
 import org.hito.form.FormInvalid;
-import org.hito.form.FormOutcome;
+import org.hito.form.FormValidationResult;
 import org.hito.form.FormSchema;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
@@ -59,7 +59,7 @@ public class FormSubmission {
             @Nullable ObjectNode initial,
             @Nullable UUID initiative,
             Function<Answers, List<FieldError>> between) {
-        FormOutcome outcome = check(schema, FilesGivenOnce.in(schema, sent), initial, FormData.Mode.COMPLETE);
+        FormValidationResult outcome = check(schema, FilesGivenOnce.in(schema, sent), initial, FormDataValidator.Mode.COMPLETE);
         Map<String, String> evidence = evidence(outcome, initial, initiative);
         List<FieldError> errors = new ArrayList<>(outcome.errors());
         outcome.documents().stream()
@@ -79,7 +79,7 @@ public class FormSubmission {
 
     /** Validates a draft: types are checked, completeness is not. */
     public ObjectNode acceptDraft(FormSchema schema, ObjectNode sent, @Nullable ObjectNode initial) {
-        FormOutcome outcome = check(schema, sent, initial, FormData.Mode.DRAFT);
+        FormValidationResult outcome = check(schema, sent, initial, FormDataValidator.Mode.DRAFT);
         refuse(schema, outcome.errors());
         return outcome.data();
     }
@@ -123,12 +123,12 @@ public class FormSubmission {
         checks.reject(form, errors);
     }
 
-    private FormOutcome check(FormSchema schema, ObjectNode sent, @Nullable ObjectNode initial, FormData.Mode mode) {
-        return FormData.check(schema, sent, initial == null ? json.createObjectNode() : initial, mode);
+    private FormValidationResult check(FormSchema schema, ObjectNode sent, @Nullable ObjectNode initial, FormDataValidator.Mode mode) {
+        return FormDataValidator.check(schema, sent, initial == null ? json.createObjectNode() : initial, mode);
     }
 
     /** A withdrawn file may stay where it is already attached, but cannot be attached anew. */
-    private Map<String, String> evidence(FormOutcome outcome, @Nullable ObjectNode initial, @Nullable UUID initiative) {
+    private Map<String, String> evidence(FormValidationResult outcome, @Nullable ObjectNode initial, @Nullable UUID initiative) {
         return outcome.documents().isEmpty() || initiative == null
                 ? Map.of()
                 : documents

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.hito.audit.ChangeLog;
 import org.hito.command.FormVersion;
-import org.hito.form.FormData;
+import org.hito.form.FormDataValidator;
 import org.hito.form.FormField;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -55,7 +55,7 @@ public final class StaleForm extends RuntimeException {
 
     private static Merge merge(
             FormVersion opened, TaskForms.Handed current, ObjectNode typed, @Nullable ChangeLog log) {
-        ObjectNode data = FormData.overlay(current.schema(), typed, current.initial());
+        ObjectNode data = FormDataValidator.overlay(current.schema(), typed, current.initial());
         List<FormField> changed = answerable(current.schema().fields())
                 .filter(it -> opened.conflicts(it.key(), current.data().get(it.key()), data.get(it.key())))
                 .toList();

@@ -11,7 +11,7 @@ import java.util.UUID;
 import org.hito.command.EntityTags;
 import org.hito.command.FormVersion;
 import org.hito.command.Target;
-import org.hito.form.FormData;
+import org.hito.form.FormDataValidator;
 import org.hito.platform.CurrentActor;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -66,7 +66,7 @@ public class StartDrafts {
                         handed.schema().id(),
                         handed.topic().toString())
                 .query((row, n) -> new Draft(
-                        FormData.carriedOver(handed.schema(), (ObjectNode) json.readTree(row.getString("data"))),
+                        FormDataValidator.carriedOver(handed.schema(), (ObjectNode) json.readTree(row.getString("data"))),
                         row.getTimestamp("saved_at").toInstant(),
                         FormVersion.parse(row.getString("version")).orElse(null)))
                 .optional();

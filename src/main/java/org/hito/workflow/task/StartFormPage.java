@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 import org.hito.command.Confirmation;
 import org.hito.command.FormVersion;
 import org.hito.form.FieldError;
-import org.hito.form.FormBody;
-import org.hito.form.FormData;
+import org.hito.form.HtmlFormDecoder;
+import org.hito.form.FormDataValidator;
 import org.hito.form.FormInvalid;
 import org.hito.platform.AfterRequest;
 import org.hito.platform.Doubts;
@@ -188,7 +188,7 @@ public class StartFormPage {
     /** Shows the initial form, or its draft if one was saved. */
     public String blank(Around around, Handed handed, Model model) {
         Optional<StartDrafts.Draft> kept = drafts.find(handed);
-        ObjectNode data = kept.map(it -> FormData.overlay(handed.schema(), it.data(), handed.initial()))
+        ObjectNode data = kept.map(it -> FormDataValidator.overlay(handed.schema(), it.data(), handed.initial()))
                 .orElseGet(handed::data);
         model.addAttribute("resumed", kept.isPresent());
         kept.map(StartDrafts.Draft::version).ifPresent(it -> model.addAttribute(VERSION, it));
@@ -229,7 +229,7 @@ public class StartFormPage {
         Handed handed = form.on(form.topic().on(request.getParameter(TOPIC)));
         try {
             typed = browser.withUploads(handed, typed, files(request), around.initiative());
-            if (FormBody.isEdit(typed)) {
+            if (HtmlFormDecoder.isEdit(typed)) {
                 return edited(around, handed, typed, List.of(), model);
             }
             ObjectNode data = browser.decode(handed.schema(), typed, handed.initial());
@@ -266,7 +266,7 @@ public class StartFormPage {
             @Nullable String question,
             Function<ObjectNode, String> act,
             Model model) {
-        String action = typed.getFirst(FormBody.ACTION);
+        String action = typed.getFirst(HtmlFormDecoder.ACTION);
         if ("discard".equals(action)) {
             drafts.drop(handed);
             return again(around);
@@ -343,8 +343,8 @@ public class StartFormPage {
 
     private String edited(
             Around around, Handed handed, MultiValueMap<String, String> typed, List<FieldError> errors, Model model) {
-        ObjectNode data = FormBody.edit(handed.schema(), typed, handed.initial());
-        ObjectNode shown = FormData.overlay(handed.schema(), data, handed.initial());
+        ObjectNode data = HtmlFormDecoder.edit(handed.schema(), typed, handed.initial());
+        ObjectNode shown = FormDataValidator.overlay(handed.schema(), data, handed.initial());
         return show(around, handed, shown, drafts.find(handed), errors, model);
     }
 

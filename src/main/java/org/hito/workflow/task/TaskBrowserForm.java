@@ -12,7 +12,7 @@ import org.hito.command.EditConflict;
 import org.hito.document.Documents;
 import org.hito.form.FieldError;
 import org.hito.form.FieldType;
-import org.hito.form.FormBody;
+import org.hito.form.HtmlFormDecoder;
 import org.hito.form.FormDocument;
 import org.hito.form.FormField;
 import org.hito.form.FormSchema;
@@ -71,13 +71,13 @@ public class TaskBrowserForm {
     }
 
     public ObjectNode decode(FormSchema schema, MultiValueMap<String, String> params, ObjectNode initial) {
-        return FormBody.decode(schema, params, initial);
+        return HtmlFormDecoder.decode(schema, params, initial);
     }
 
     public FormView view(
             Handed handed, ObjectNode data, List<FieldError> errors, @Nullable UUID initiative, Locale locale) {
         return FormView.of(handed.schema(), data, errors, id -> document(initiative, id), messages, locale)
-                .telling(told(handed, initiative))
+                .withPrefillSources(told(handed, initiative))
                 .withGrids(initiative == null ? Map.of() : grids.views(handed.schema(), data, initiative));
     }
 
@@ -103,19 +103,19 @@ public class TaskBrowserForm {
     }
 
     /** Returns the answers from earlier forms, with their documents. */
-    private Map<String, FormView.Known> told(Handed handed, @Nullable UUID initiative) {
-        Map<String, FormView.Known> told = new HashMap<>(handed.known());
-        told.replaceAll((path, known) -> handed.schema()
+    private Map<String, FormView.PrefilledAnswer> told(Handed handed, @Nullable UUID initiative) {
+        Map<String, FormView.PrefilledAnswer> told = new HashMap<>(handed.known());
+        told.replaceAll((path, prefilledAnswer) -> handed.schema()
                 .field(path)
                 .filter(it -> it.type() == FieldType.FILES)
-                .map(it -> new FormView.Known(
-                        known.answer(),
-                        known.source(),
-                        known.answer()
+                .map(it -> new FormView.PrefilledAnswer(
+                        prefilledAnswer.answer(),
+                        prefilledAnswer.source(),
+                        prefilledAnswer.answer()
                                 .valueStream()
                                 .flatMap(id -> document(initiative, id.asString("")).stream())
                                 .toList()))
-                .orElse(known));
+                .orElse(prefilledAnswer));
         return told;
     }
 

@@ -10,10 +10,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import org.hito.form.FormData;
+import org.hito.form.FormDataValidator;
 import org.hito.form.FormOption;
 import org.hito.form.FormSchema;
-import org.hito.form.FormSchema.AskedBeside;
+import org.hito.form.FormSchema.ExtraQuestion;
 import org.hito.form.FormView;
 import org.hito.platform.Permission;
 import org.hito.platform.idempotency.Idempotency;
@@ -51,7 +51,7 @@ public class TaskForms {
             ObjectNode initial,
             ObjectNode data,
             Topic topic,
-            Map<String, FormView.Known> known) {
+            Map<String, FormView.PrefilledAnswer> known) {
 
         /** Returns the form and version as the audit log refers to them. */
         public String reference() {
@@ -87,7 +87,7 @@ public class TaskForms {
             Set<String> values = first.stream().map(FormOption::value).collect(Collectors.toSet());
             return new Handed(
                     form,
-                    schema.withChoice(field, first).helping(field, help),
+                    schema.withChoice(field, first).withHelp(field, help),
                     among(initial, field, values),
                     among(data, field, values),
                     topic,
@@ -104,7 +104,7 @@ public class TaskForms {
 
         /** Returns a copy that starts with these answers instead of the draft. */
         public Handed knowing(ObjectNode answers) {
-            return new Handed(form, schema, initial, FormData.overlay(schema, answers, initial), topic, known);
+            return new Handed(form, schema, initial, FormDataValidator.overlay(schema, answers, initial), topic, known);
         }
 
         /** Returns a copy for a previously chosen record, starting with the known answers. */
@@ -119,12 +119,12 @@ public class TaskForms {
 
         /** Returns a copy in which these fields are read-only. */
         public Handed showing(List<String> fields) {
-            return new Handed(form, schema.showing(fields), initial, data, topic, known);
+            return new Handed(form, schema.withReadOnly(fields), initial, data, topic, known);
         }
 
         /** Returns a copy with one extra question. */
-        public Handed asking(AskedBeside question) {
-            return new Handed(form, schema.asking(question), initial, data, topic, known);
+        public Handed asking(ExtraQuestion question) {
+            return new Handed(form, schema.withExtraQuestion(question), initial, data, topic, known);
         }
 
         /** The same form with a changed schema. */
@@ -143,7 +143,7 @@ public class TaskForms {
         }
 
         ObjectNode readable(ObjectNode typed) {
-            return FormData.check(schema, typed, initial, FormData.Mode.DRAFT).data();
+            return FormDataValidator.check(schema, typed, initial, FormDataValidator.Mode.DRAFT).data();
         }
     }
 
@@ -264,7 +264,7 @@ public class TaskForms {
     /** Rejects a correction that would undo something that has happened since the earlier answers. */
     public void mustBeCorrectable(TaskRow row, Handed handed, ObjectNode before, ObjectNode after) {
         handler(row.form())
-                .ifPresent(it -> correction(it, row.facts(), FormData.carriedOver(handed.schema(), before), after)
+                .ifPresent(it -> correction(it, row.facts(), FormDataValidator.carriedOver(handed.schema(), before), after)
                         .require());
     }
 
@@ -286,7 +286,7 @@ public class TaskForms {
 
     /** A form that was filled in before, with those answers. */
     public Handed again(DeployedForm form, FormPrefill prefill, ObjectNode answers, Topic topic) {
-        return handed(form, prefill, FormData.carriedOver(form.schema(), answers), null, topic, NOTHING);
+        return handed(form, prefill, FormDataValidator.carriedOver(form.schema(), answers), null, topic, NOTHING);
     }
 
     private Handed handed(
@@ -307,10 +307,10 @@ public class TaskForms {
             schema = schema.hiding(hidden.getKey(), hidden.getValue());
         }
         for (var help : prefill.help().entrySet()) {
-            schema = schema.helping(help.getKey(), help.getValue());
+            schema = schema.withHelp(help.getKey(), help.getValue());
         }
         for (var offered : known.rows().entrySet()) {
-            schema = schema.offering(offered.getKey(), offered.getValue());
+            schema = schema.withDefault(offered.getKey(), offered.getValue());
         }
         for (var field : initial.properties()) {
             if (field.getValue().isArray()
@@ -336,7 +336,7 @@ public class TaskForms {
         if (task.entered() == null) {
             return json.createObjectNode();
         }
-        ObjectNode initial = FormData.carriedOver(schema, (ObjectNode) json.readTree(task.entered()));
+        ObjectNode initial = FormDataValidator.carriedOver(schema, (ObjectNode) json.readTree(task.entered()));
         initial.removeIf(it -> it.isBoolean() && !it.asBoolean());
         return initial;
     }

@@ -3,8 +3,8 @@ package org.hito.workflow.task;
 import java.util.List;
 import java.util.Locale;
 import org.hito.form.FieldError;
-import org.hito.form.FormBody;
-import org.hito.form.FormData;
+import org.hito.form.HtmlFormDecoder;
+import org.hito.form.FormDataValidator;
 import org.hito.form.FormSchema;
 import org.hito.form.FormView;
 import org.hito.platform.idempotency.Idempotency;
@@ -38,16 +38,16 @@ public record TypedForm(FormSchema schema, ObjectNode initial, MultiValueMap<Str
 
     /** Whether the user only edited the form, for example by adding a row, without submitting it. */
     public boolean isEdit() {
-        return FormBody.isEdit(typed);
+        return HtmlFormDecoder.isEdit(typed);
     }
 
     public ObjectNode data() {
-        return FormBody.decode(schema, typed, initial);
+        return HtmlFormDecoder.decode(schema, typed, initial);
     }
 
     /** Builds the view that shows the form again with all its input. */
     public FormView again(List<FieldError> errors, MessageSource messages, Locale locale) {
-        ObjectNode data = FormData.overlay(schema, FormBody.edit(schema, typed, initial), initial);
+        ObjectNode data = FormDataValidator.overlay(schema, HtmlFormDecoder.edit(schema, typed, initial), initial);
         return FormView.of(schema, data, errors, messages, locale);
     }
 }

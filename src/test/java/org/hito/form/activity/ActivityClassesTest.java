@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class ActivityClassesTest {
 
     private static List<String> found(String typed) {
-        return ActivityClasses.found(typed, 12).stream()
+        return ActivityClasses.search(typed, 12).stream()
                 .map(ActivityClass::code)
                 .toList();
     }
@@ -30,13 +30,13 @@ class ActivityClassesTest {
 
     @Test
     void onlyWhatMeansOneClassStandsForIt() {
-        assertThat(ActivityClasses.meant("fabricación de muebles"))
+        assertThat(ActivityClasses.resolve("fabricación de muebles"))
                 .map(ActivityClass::code)
                 .contains("3110");
-        assertThat(ActivityClasses.meant("3110 Fabricación de muebles"))
+        assertThat(ActivityClasses.resolve("3110 Fabricación de muebles"))
                 .map(ActivityClass::code)
                 .contains("3110");
-        assertThat(ActivityClasses.meant("energía")).isEmpty();
+        assertThat(ActivityClasses.resolve("energía")).isEmpty();
     }
 
     @Test
@@ -44,7 +44,7 @@ class ActivityClassesTest {
         List<ActivityClass> all = "0123456789"
                 .chars()
                 .mapToObj(Character::toString)
-                .flatMap(it -> ActivityClasses.found(it, 1000).stream())
+                .flatMap(it -> ActivityClasses.search(it, 1000).stream())
                 .toList();
 
         assertThat(all).hasSize(502).doesNotHaveDuplicates().allSatisfy(it -> {

@@ -66,7 +66,7 @@ public class VoteOnMilestoneHandler implements FormHandler<VoteOnMilestoneForm> 
     public FormSchema ballot(FormSchema form, UUID item, boolean secret) {
         FormSchema ballot = offered(form, item, "vote");
         return secret
-                ? ballot.helping(
+                ? ballot.withHelp(
                         "grounds",
                         texts.getMessage("council.secret.grounds.hint", null, LocaleContextHolder.getLocale()))
                 : ballot.conditionallyRequiring("grounds");

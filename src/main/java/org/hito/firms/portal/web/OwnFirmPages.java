@@ -16,7 +16,7 @@ import org.hito.firms.question.FirmQuestionType.ContextLine;
 import org.hito.firms.question.FirmAnswerLinks.OpenedQuestion;
 import org.hito.firms.question.FirmQuestion;
 import org.hito.form.FieldError;
-import org.hito.form.FormBody;
+import org.hito.form.HtmlFormDecoder;
 import org.hito.form.FormInvalid;
 import org.hito.identity.OpenToFirms;
 import org.hito.initiative.Initiative;
@@ -197,7 +197,7 @@ class OwnFirmPages {
 
     /** Returns the typed values, to show the form again. */
     private static ObjectNode typedData(Handed handed, MultiValueMap<String, String> typed) {
-        return FormBody.edit(handed.schema(), typed, handed.initial());
+        return HtmlFormDecoder.edit(handed.schema(), typed, handed.initial());
     }
 
     private String form(String initiative, Handed handed, ObjectNode data, List<FieldError> errors, Model model) {

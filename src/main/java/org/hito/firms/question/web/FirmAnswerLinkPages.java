@@ -6,7 +6,7 @@ import org.hito.command.NotACommand;
 import org.hito.firms.question.FirmAnswerLinks;
 import org.hito.firms.question.FirmAnswerLinks.OpenedQuestion;
 import org.hito.form.FieldError;
-import org.hito.form.FormBody;
+import org.hito.form.HtmlFormDecoder;
 import org.hito.form.FormInvalid;
 import org.hito.initiative.Initiatives;
 import org.hito.workflow.task.TaskBrowserForm;
@@ -75,7 +75,7 @@ class FirmAnswerLinkPages {
         } catch (FormInvalid invalid) {
             response.setStatus(HttpStatus.UNPROCESSABLE_CONTENT.value());
             model.addAttribute("thanked", false);
-            ObjectNode data = FormBody.edit(handed.schema(), typed, handed.initial());
+            ObjectNode data = HtmlFormDecoder.edit(handed.schema(), typed, handed.initial());
             return show(secret, openedQuestion, handed, data, invalid.fieldErrors(), response, model);
         }
         addPrivacyHeaders(response);

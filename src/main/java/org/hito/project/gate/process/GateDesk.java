@@ -74,7 +74,7 @@ class GateDesk {
                 "project.under-review",
                 text("Gate." + projects.get(ProjectKey.of(task)).gate()));
         return form.withChoice(decision.path(), options)
-                .helping(decision.path(), (stage + " " + decision.help()).strip());
+                .withHelp(decision.path(), (stage + " " + decision.help()).strip());
     }
 
     private String text(String key, Object... arguments) {

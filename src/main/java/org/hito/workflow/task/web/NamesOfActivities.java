@@ -15,7 +15,7 @@ class NamesOfActivities {
     /** @param q words of the name, or the beginning of the code */
     @GetMapping("/activities/names")
     String names(@RequestParam(defaultValue = "") String q, Model model) {
-        model.addAttribute("found", ActivityClasses.found(q, SHOWN));
+        model.addAttribute("found", ActivityClasses.search(q, SHOWN));
         return "form/activities";
     }
 }

@@ -2,7 +2,7 @@ package org.hito.workflow.task.web;
 
 import java.util.Objects;
 import org.hito.command.NotACommand;
-import org.hito.form.FormBody;
+import org.hito.form.HtmlFormDecoder;
 import org.hito.workflow.task.StartDrafts;
 import org.hito.workflow.task.TaskForms;
 import org.hito.workflow.task.Topic;
@@ -39,7 +39,7 @@ class StartDraftPages {
         if (topic == null) {
             typed.remove("initiative");
         }
-        drafts.keep(handed, FormBody.decode(handed.schema(), typed, handed.initial()));
+        drafts.keep(handed, HtmlFormDecoder.decode(handed.schema(), typed, handed.initial()));
         return ResponseEntity.noContent().build();
     }
 }

@@ -10,8 +10,8 @@ import org.hito.command.Confirmation;
 import org.hito.command.NotACommand;
 import org.hito.command.UnconfirmedWarnings;
 import org.hito.form.FieldError;
-import org.hito.form.FormBody;
-import org.hito.form.FormData;
+import org.hito.form.HtmlFormDecoder;
+import org.hito.form.FormDataValidator;
 import org.hito.form.FormInvalid;
 import org.hito.platform.ProblemException;
 import org.hito.platform.idempotency.Idempotency;
@@ -78,7 +78,7 @@ class TaskPages {
         model.addAttribute("shown", shown);
         if (shown.state().workable()) {
             Handed handed = handle.form(id);
-            ObjectNode data = FormData.overlay(handed.schema(), handed.data(), handed.initial());
+            ObjectNode data = FormDataValidator.overlay(handed.schema(), handed.data(), handed.initial());
             show(model, shown, handed, data, List.of(), locale);
         }
         return "workflow/task";
@@ -110,11 +110,11 @@ class TaskPages {
         MultiValueMap<String, String> typed = TypedForm.plain(params);
         try {
             typed = browser.withUploads(handed, params, files, initiative);
-            if (FormBody.isEdit(typed)) {
+            if (HtmlFormDecoder.isEdit(typed)) {
                 return edited(model, shown, handed, typed, List.of(), locale);
             }
             ObjectNode data = keep(id, handed, typed);
-            if ("draft".equals(typed.getFirst(FormBody.ACTION))) {
+            if ("draft".equals(typed.getFirst(HtmlFormDecoder.ACTION))) {
                 flash.addFlashAttribute("notice", "inbox.draft.saved");
                 return "redirect:/tasks/" + id;
             }
@@ -145,7 +145,7 @@ class TaskPages {
 
     /** The ordinary submit button does not confirm plausibility warnings. Only the button next to them does. */
     private boolean completeIfConfirmed(String id, ObjectNode data, MultiValueMap<String, String> typed) {
-        Map<String, List<String>> answer = "anyway".equals(typed.getFirst(FormBody.ACTION)) ? typed : Map.of();
+        Map<String, List<String>> answer = "anyway".equals(typed.getFirst(HtmlFormDecoder.ACTION)) ? typed : Map.of();
         transaction.executeWithoutResult(status -> {
             complete.execute(id, data);
             if (!UnconfirmedWarnings.areConfirmed(answer)) {
@@ -169,8 +169,8 @@ class TaskPages {
             MultiValueMap<String, String> typed,
             List<FieldError> errors,
             Locale locale) {
-        ObjectNode data = FormBody.edit(handed.schema(), typed, handed.initial());
-        show(model, shown, handed, FormData.overlay(handed.schema(), data, handed.initial()), errors, locale);
+        ObjectNode data = HtmlFormDecoder.edit(handed.schema(), typed, handed.initial());
+        show(model, shown, handed, FormDataValidator.overlay(handed.schema(), data, handed.initial()), errors, locale);
         return "workflow/task";
     }
 

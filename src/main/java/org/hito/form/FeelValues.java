@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /** Converts JSON to the plain Java values that FEEL accepts. */
-final class PlainValue {
-    private PlainValue() {}
+final class FeelValues {
+    private FeelValues() {}
 
     static @Nullable Object of(JsonNode node) {
         if (node.isString()) {

@@ -11,7 +11,7 @@ import tools.jackson.databind.node.ObjectNode;
  * accepts. Uploaded files arrive as document ids under their field's name. Parameters that start with {@code _} belong to
  * the page. Other unknown parameters are passed on, so that validation rejects them.
  */
-public final class FormBody {
+public final class HtmlFormDecoder {
     /** Parameter that says which button was pressed. */
     public static final String ACTION = "_action";
     /** The parameter that names a checkbox, choice, list or row that the page showed, whether or not it sent a value. */
@@ -20,7 +20,7 @@ public final class FormBody {
     private static final int MOST_PARAMETERS = 50_000;
     private static final int MOST_CHARACTERS = 16_000_000;
 
-    private FormBody() {}
+    private HtmlFormDecoder() {}
 
     /** As {@link #decode(FormSchema, MultiValueMap, ObjectNode)}, for forms without initial data. */
     public static ObjectNode decode(FormSchema schema, MultiValueMap<String, String> params) {
@@ -33,9 +33,9 @@ public final class FormBody {
      * @throws TooLarge if the request is larger than any real form
      */
     public static ObjectNode decode(FormSchema schema, MultiValueMap<String, String> params, ObjectNode initial) {
-        bound(params);
+        checkSize(params);
         ObjectNode data = new ParameterReader(params, false).read(schema.fields());
-        Visibility.dropHidden(schema.fields(), data, initial);
+        FieldVisibility.dropHidden(schema.fields(), data, initial);
         return data;
     }
 
@@ -50,13 +50,13 @@ public final class FormBody {
      * rows shown.
      */
     public static ObjectNode edit(FormSchema schema, MultiValueMap<String, String> params, ObjectNode initial) {
-        bound(params);
+        checkSize(params);
         boolean atWork = params.getFirst(ACTION) == null || isEdit(params);
         ObjectNode data = new ParameterReader(params, atWork).read(schema.fields());
         if (!atWork) {
             keepBlank(schema.fields(), data, new ParameterReader(params, true).read(schema.fields()));
         }
-        Visibility.dropHidden(schema.fields(), data, initial);
+        FieldVisibility.dropHidden(schema.fields(), data, initial);
         RowAction.of(params.getFirst(ACTION)).ifPresent(action -> action.apply(schema, data));
         return data;
     }
@@ -78,7 +78,7 @@ public final class FormBody {
         }
     }
 
-    private static void bound(MultiValueMap<String, String> params) {
+    private static void checkSize(MultiValueMap<String, String> params) {
         long count = 0;
         long characters = 0;
         for (var entry : params.entrySet()) {

@@ -3,7 +3,7 @@ package org.hito.form;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
-import org.hito.form.ValueCheck.Refusal;
+import org.hito.form.ValueCheck.Rejection;
 import org.hito.form.ValueCheck.Result;
 import org.hito.platform.UnseenCharacters;
 import org.jspecify.annotations.Nullable;
@@ -13,11 +13,11 @@ import tools.jackson.databind.node.BooleanNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /** A field being validated, with factory methods for the possible results. */
-record Question(FormField field, boolean complete) {
+record FieldUnderCheck(FormField field, boolean complete) {
     /** Handles a missing answer. A draft remembers that a field with a default was cleared. A missing checkbox means false. */
     Result missing(@Nullable JsonNode sent) {
         if (complete && field.required()) {
-            return refused("required", null, null, null);
+            return rejected("required", null, null, null);
         }
         if (field.type() == FieldType.CHECKBOX && complete) {
             return accepted(BooleanNode.FALSE);
@@ -33,7 +33,7 @@ record Question(FormField field, boolean complete) {
 
     Result strings(Set<String> values) {
         if (values.isEmpty() && complete && field.required()) {
-            return refused("required", null, null, null);
+            return rejected("required", null, null, null);
         }
         ArrayNode array = JsonNodeFactory.instance.arrayNode();
         values.forEach(array::add);
@@ -41,28 +41,28 @@ record Question(FormField field, boolean complete) {
     }
 
     Result type() {
-        return refused("type", null, null, null);
+        return rejected("type", null, null, null);
     }
 
-    Result refused(String code, @Nullable Object limit, @Nullable Object actual, @Nullable JsonNode seen) {
-        return refused(code, limit, actual, seen, Map.of());
+    Result rejected(String code, @Nullable Object limit, @Nullable Object actual, @Nullable JsonNode seen) {
+        return rejected(code, limit, actual, seen, Map.of());
     }
 
-    Result refused(
+    Result rejected(
             String code,
             @Nullable Object limit,
             @Nullable Object actual,
             @Nullable JsonNode seen,
             Map<String, Object> more) {
         Map<String, Object> args = new HashMap<>(more);
-        args.putIfAbsent("kind", Findings.kind(field));
+        args.putIfAbsent("kind", ValidationCollector.kind(field));
         if (limit != null) {
             args.put("limit", limit);
         }
         if (actual != null) {
             args.put("actual", actual);
         }
-        return new Result(null, seen, new Refusal(code, args));
+        return new Result(null, seen, new Rejection(code, args));
     }
 
     static boolean blank(JsonNode node) {

@@ -11,7 +11,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Validates submitted data against a form schema. Safe for malicious input: it never throws, whatever the shape of the JSON. */
-public final class FormData {
+public final class FormDataValidator {
     /** How strictly the data are validated. */
     public enum Mode {
         /** Checks everything required to complete a task. */
@@ -21,45 +21,45 @@ public final class FormData {
     }
 
     private final Mode mode;
-    private final Findings findings = new Findings();
+    private final ValidationCollector validationCollector = new ValidationCollector();
 
-    private FormData(Mode mode) {
+    private FormDataValidator(Mode mode) {
         this.mode = mode;
     }
 
     /** @param initial the form's initial data, from which read-only values are taken */
-    public static FormOutcome check(FormSchema schema, ObjectNode sent, ObjectNode initial, Mode mode) {
-        FormData check = new FormData(mode);
-        ObjectNode answers = EarlierAnswers.renamed(schema.fields(), sent);
+    public static FormValidationResult check(FormSchema schema, ObjectNode sent, ObjectNode initial, Mode mode) {
+        FormDataValidator check = new FormDataValidator(mode);
+        ObjectNode answers = AnswerMigration.renamed(schema.fields(), sent);
         ObjectNode data = check.object(schema.fields(), answers, initial, "").valid();
-        return new FormOutcome(data, check.findings.errors(), check.findings.documents());
+        return new FormValidationResult(data, check.validationCollector.errors(), check.validationCollector.documents());
     }
 
     /** Converts the answers to an earlier version of a form into initial data for this version. */
     public static ObjectNode carriedOver(FormSchema schema, ObjectNode answers) {
-        ObjectNode carried = EarlierAnswers.renamed(schema.fields(), answers.deepCopy());
-        EarlierAnswers.dropUnknown(schema.fields(), carried);
+        ObjectNode carried = AnswerMigration.renamed(schema.fields(), answers.deepCopy());
+        AnswerMigration.dropUnknown(schema.fields(), carried);
         return carried;
     }
 
     /** Returns the data for a page: the submitted or draft answers, with the read-only values of the initial data. */
     public static ObjectNode overlay(FormSchema schema, ObjectNode answers, ObjectNode initial) {
-        return Overlay.of(schema.fields(), answers, initial);
+        return ReadOnlyOverlay.of(schema.fields(), answers, initial);
     }
 
-    private Answers object(List<FormField> fields, ObjectNode sent, ObjectNode initial, String at) {
-        Answers answers = new Answers();
+    private LevelAnswers object(List<FormField> fields, ObjectNode sent, ObjectNode initial, String at) {
+        LevelAnswers answers = new LevelAnswers();
         Set<String> known = new HashSet<>();
         level(fields, new Level(sent, initial, at, answers, known), false);
         for (String name : sent.propertyNames()) {
             if (!known.contains(name)) {
-                findings.refuse(at + name, "unknown");
+                validationCollector.reject(at + name, "unknown");
             }
         }
         return answers;
     }
 
-    private record Level(ObjectNode sent, ObjectNode initial, String at, Answers answers, Set<String> known) {}
+    private record Level(ObjectNode sent, ObjectNode initial, String at, LevelAnswers answers, Set<String> known) {}
 
     private void level(List<FormField> fields, Level level, boolean inHidden) {
         for (FormField field : fields) {
@@ -79,11 +79,11 @@ public final class FormData {
         JsonNode initial = level.initial().get(field.key());
         if (hidden) {
             if (sent != null && mode == Mode.COMPLETE) {
-                findings.refuse(at, "hidden");
+                validationCollector.reject(at, "hidden");
             }
         } else if (field.readonly()) {
             if (sent != null) {
-                findings.refuse(at, "readonly");
+                validationCollector.reject(at, "readonly");
             }
             if (initial != null) {
                 level.answers().put(field, initial);
@@ -106,14 +106,14 @@ public final class FormData {
                 : sent;
     }
 
-    private void value(FormField field, Answers answers, @Nullable JsonNode sent, String at) {
+    private void value(FormField field, LevelAnswers answers, @Nullable JsonNode sent, String at) {
         ValueCheck.Result result = ValueCheck.of(field, sent, mode);
         if (result.error() != null) {
-            findings.refuse(at, result.error());
+            validationCollector.reject(at, result.error());
         } else if (result.value() != null) {
             answers.put(field, result.value());
             if (field.type() == FieldType.FILES) {
-                findings.documents(at, field.fileRule().accept(), result.value());
+                validationCollector.documents(at, field.fileRule().accept(), result.value());
             }
         }
         if (result.seen() != null) {
@@ -122,21 +122,21 @@ public final class FormData {
     }
 
     private void group(
-            FormField group, Answers answers, @Nullable JsonNode sent, @Nullable JsonNode initial, String at) {
+            FormField group, LevelAnswers answers, @Nullable JsonNode sent, @Nullable JsonNode initial, String at) {
         if (sent != null && !sent.isNull() && !sent.isObject()) {
-            findings.refuse(at, "type", group);
+            validationCollector.reject(at, "type", group);
             return;
         }
-        ObjectNode inside = object(group.children(), Visibility.orEmpty(sent), Visibility.orEmpty(initial), at + ".")
+        ObjectNode inside = object(group.children(), FieldVisibility.orEmpty(sent), FieldVisibility.orEmpty(initial), at + ".")
                 .valid();
         if (!inside.isEmpty() || sent instanceof ObjectNode) {
             answers.put(group, inside);
         }
     }
 
-    private void list(FormField list, Answers answers, @Nullable JsonNode sent, @Nullable JsonNode initial, String at) {
+    private void list(FormField list, LevelAnswers answers, @Nullable JsonNode sent, @Nullable JsonNode initial, String at) {
         if (sent != null && !sent.isNull() && !sent.isArray()) {
-            findings.refuse(at, "type", list);
+            validationCollector.reject(at, "type", list);
             return;
         }
         boolean given = sent instanceof ArrayNode;
@@ -145,7 +145,7 @@ public final class FormData {
                 ? array.size()
                 : list.rowRule().defaultRows();
         if (rows.size() > RowRule.MAX_ROWS) {
-            findings.refuse(at, "max", list, RowRule.MAX_ROWS, rows.size());
+            validationCollector.reject(at, "max", list, RowRule.MAX_ROWS, rows.size());
             return;
         }
         ArrayNode valid = JsonNodeFactory.instance.arrayNode();
@@ -153,12 +153,12 @@ public final class FormData {
         for (int i = 0; i < count; i++) {
             String row = at + "[" + i + "]";
             if (!list.rowRule().addRemove() && i >= fixed) {
-                findings.refuse(row, "unknown");
+                validationCollector.reject(row, "unknown");
             } else if (i < rows.size() && !rows.get(i).isObject()) {
-                findings.refuse(row, "type", list);
+                validationCollector.reject(row, "type", list);
             } else {
-                ObjectNode before = Visibility.orEmpty(initial == null ? null : initial.get(i));
-                valid.add(object(list.children(), Visibility.orEmpty(rows.get(i)), before, row + ".")
+                ObjectNode before = FieldVisibility.orEmpty(initial == null ? null : initial.get(i));
+                valid.add(object(list.children(), FieldVisibility.orEmpty(rows.get(i)), before, row + ".")
                         .valid());
             }
         }
@@ -174,10 +174,10 @@ public final class FormData {
         }
         if (!list.rowRule().addRemove()) {
             for (int i = count; i < fixed; i++) {
-                findings.refuse(at + "[" + i + "]", "required", list);
+                validationCollector.reject(at + "[" + i + "]", "required", list);
             }
         } else if (list.required() && count == 0) {
-            findings.refuse(at, "required", list);
+            validationCollector.reject(at, "required", list);
         }
     }
 }

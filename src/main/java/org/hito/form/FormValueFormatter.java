@@ -12,7 +12,7 @@ import org.springframework.context.MessageSource;
 import tools.jackson.databind.JsonNode;
 
 /** Formats form values for one locale. */
-record FormReader(MessageSource messages, Locale locale, FormDocuments documents) {
+record FormValueFormatter(MessageSource messages, Locale locale, FormDocuments documents) {
     private static final BigDecimal FIRST_YEAR = BigDecimal.valueOf(1900);
     private static final BigDecimal LAST_YEAR = BigDecimal.valueOf(2200);
     private static final int LONGEST = 40;
@@ -24,7 +24,7 @@ record FormReader(MessageSource messages, Locale locale, FormDocuments documents
     }
 
     String number(JsonNode number) {
-        return written(number, true, 0);
+        return format(number, true, 0);
     }
 
     /** Formats money with two decimals or none. */
@@ -32,15 +32,15 @@ record FormReader(MessageSource messages, Locale locale, FormDocuments documents
         boolean cents = number.decimalValueOpt()
                 .filter(it -> it.stripTrailingZeros().scale() > 0)
                 .isPresent();
-        return written(number, true, cents ? CENTS : 0);
+        return format(number, true, cents ? CENTS : 0);
     }
 
     /** Formats a number for an input field: no grouping, and the locale's decimal separator. */
     String editable(JsonNode number) {
-        return written(number, false, 0);
+        return format(number, false, 0);
     }
 
-    private String written(JsonNode node, boolean grouped, int decimals) {
+    private String format(JsonNode node, boolean grouped, int decimals) {
         BigDecimal number = node.decimalValueOpt().orElse(null);
         if (number == null || number.precision() > LONGEST || Math.abs((long) number.scale()) > LONGEST) {
             return node.toString();

@@ -8,7 +8,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Collects the answers of one nesting level during validation. Hide conditions also see rejected answers of the right type,
  * so that one mistake does not hide the fields that depend on it.
  */
-final class Answers {
+final class LevelAnswers {
     private final ObjectNode valid = JsonNodeFactory.instance.objectNode();
     private final ObjectNode seen = JsonNodeFactory.instance.objectNode();
 

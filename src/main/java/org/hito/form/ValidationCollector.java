@@ -10,39 +10,39 @@ import tools.jackson.databind.JsonNode;
  * Collects the errors and document references found during validation. The number of errors is capped, because a malicious
  * client controls how many there are.
  */
-final class Findings {
+final class ValidationCollector {
     private static final int MOST = 1000;
     private static final int LONGEST_PATH = 200;
 
     private final List<FieldError> errors = new ArrayList<>();
-    private final List<FormOutcome.NamedDocument> documents = new ArrayList<>();
+    private final List<FormValidationResult.NamedDocument> documents = new ArrayList<>();
 
     List<FieldError> errors() {
         return errors;
     }
 
-    List<FormOutcome.NamedDocument> documents() {
+    List<FormValidationResult.NamedDocument> documents() {
         return documents;
     }
 
     void documents(String at, String accept, JsonNode ids) {
-        ids.forEach(id -> documents.add(new FormOutcome.NamedDocument(at, accept, id.stringValue())));
+        ids.forEach(id -> documents.add(new FormValidationResult.NamedDocument(at, accept, id.stringValue())));
     }
 
-    void refuse(String at, String code) {
+    void reject(String at, String code) {
         add(at, code, Map.of());
     }
 
-    void refuse(String at, String code, FormField field) {
+    void reject(String at, String code, FormField field) {
         add(at, code, Map.of("kind", kind(field)));
     }
 
-    void refuse(String at, String code, FormField field, Object limit, Object actual) {
+    void reject(String at, String code, FormField field, Object limit, Object actual) {
         add(at, code, Map.of("kind", kind(field), "limit", limit, "actual", actual));
     }
 
-    void refuse(String at, ValueCheck.Refusal refusal) {
-        add(at, refusal.code(), refusal.args());
+    void reject(String at, ValueCheck.Rejection rejection) {
+        add(at, rejection.code(), rejection.args());
     }
 
     static String kind(FormField field) {

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.hito.platform.SearchWords;
 
 /** The month names, years and separators that days and periods share. Patterns apply to {@linkplain #normalise normalised} text. */
-final class DateWords {
+final class DatePatterns {
 
     private static final List<String> MONTHS = List.of(
             "ene(?:ro)?|jan(?:uary)?",
@@ -37,7 +37,7 @@ final class DateWords {
     private static final Pattern DASH = Pattern.compile("\\p{Pd}");
     private static final int FIRST_SHORT_YEAR = 1970;
 
-    private DateWords() {}
+    private DatePatterns() {}
 
     /** Lower case, without accents, with plain spaces and hyphens. */
     static String normalise(String typed) {

@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** Thrown if a form schema is outside the supported subset. Lists all its problems at once. */
-public class FormSchemaRefused extends RuntimeException {
+public class UnsupportedFormSchemaException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final transient List<SchemaProblem> problems;
 
-    FormSchemaRefused(List<SchemaProblem> problems) {
+    UnsupportedFormSchemaException(List<SchemaProblem> problems) {
         super(problems.stream().map(SchemaProblem::toString).collect(Collectors.joining("\n")));
         this.problems = List.copyOf(problems);
     }

@@ -8,8 +8,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Merges the read-only values of a form's initial data back into the submitted answers. */
-final class Overlay {
-    private Overlay() {}
+final class ReadOnlyOverlay {
+    private ReadOnlyOverlay() {}
 
     static ObjectNode of(List<FormField> fields, ObjectNode answers, ObjectNode initial) {
         ObjectNode shown = answers.deepCopy();
@@ -29,7 +29,7 @@ final class Overlay {
                     shown.set(field.key(), before);
                 }
             } else if (field.type() == FieldType.GROUP && (before instanceof ObjectNode || now instanceof ObjectNode)) {
-                shown.set(field.key(), of(field.children(), Visibility.orEmpty(now), Visibility.orEmpty(before)));
+                shown.set(field.key(), of(field.children(), FieldVisibility.orEmpty(now), FieldVisibility.orEmpty(before)));
             } else if (field.type() == FieldType.LIST && !field.rowRule().addRemove() && before instanceof ArrayNode) {
                 shown.set(field.key(), rows(field, now, before));
             }
@@ -42,8 +42,8 @@ final class Overlay {
         for (int i = 0; i < count; i++) {
             rows.add(of(
                     list.children(),
-                    Visibility.orEmpty(now == null ? null : now.get(i)),
-                    Visibility.orEmpty(before.get(i))));
+                    FieldVisibility.orEmpty(now == null ? null : now.get(i)),
+                    FieldVisibility.orEmpty(before.get(i))));
         }
         return rows;
     }

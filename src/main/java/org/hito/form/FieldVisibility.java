@@ -8,19 +8,19 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Evaluates the hide conditions of one nesting level, field by field in form order. */
-final class Visibility {
-    private final Answers answers = new Answers();
+final class FieldVisibility {
+    private final LevelAnswers levelAnswers = new LevelAnswers();
     private final ObjectNode data;
     private final ObjectNode initial;
 
-    Visibility(@Nullable JsonNode data, @Nullable JsonNode initial) {
+    FieldVisibility(@Nullable JsonNode data, @Nullable JsonNode initial) {
         this.data = orEmpty(data);
         this.initial = orEmpty(initial);
     }
 
     /** Whether this field is hidden. Must be called for every field of the level, in order. */
     boolean hides(FormField field, boolean inHidden) {
-        boolean hidden = inHidden || answers.hide(field);
+        boolean hidden = inHidden || levelAnswers.hide(field);
         if (hidden || !field.hasKey()) {
             return hidden;
         }
@@ -28,20 +28,20 @@ final class Visibility {
                 field.readonly() && initial.has(field.key()) ? initial.get(field.key()) : data.get(field.key());
         if (field.type().isContainer() || field.readonly()) {
             if (value != null) {
-                answers.see(field, value);
+                levelAnswers.see(field, value);
             }
             return false;
         }
-        JsonNode seen = ValueCheck.of(field, value, FormData.Mode.DRAFT).seen();
+        JsonNode seen = ValueCheck.of(field, value, FormDataValidator.Mode.DRAFT).seen();
         if (seen != null) {
-            answers.see(field, seen);
+            levelAnswers.see(field, seen);
         }
         return false;
     }
 
     /** Removes the values of currently hidden fields from the data, also in rows and groups. */
     static void dropHidden(List<FormField> fields, ObjectNode data, ObjectNode initial) {
-        new Visibility(data, initial).drop(fields, false);
+        new FieldVisibility(data, initial).drop(fields, false);
     }
 
     private void drop(List<FormField> fields, boolean inHidden) {

@@ -10,11 +10,11 @@ import tools.jackson.databind.node.ObjectNode;
  * @param errors all validation errors
  * @param documents every document that the data refer to
  */
-public record FormOutcome(ObjectNode data, List<FieldError> errors, List<NamedDocument> documents) {
+public record FormValidationResult(ObjectNode data, List<FieldError> errors, List<NamedDocument> documents) {
     /** A document in a file field: the field's path with row numbers, its {@code accept} list, the document's id. */
     public record NamedDocument(String field, String accept, String id) {}
 
-    public FormOutcome {
+    public FormValidationResult {
         errors = List.copyOf(errors);
         documents = List.copyOf(documents);
     }

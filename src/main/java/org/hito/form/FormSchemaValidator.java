@@ -13,7 +13,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Validates a form schema and collects everything outside the supported subset: the form's attributes, names and nesting. */
-final class SchemaRules {
+final class FormSchemaValidator {
     private static final JsonMapper JSON = JsonMapper.builder()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
@@ -30,12 +30,12 @@ final class SchemaRules {
     /** Describes the group or list that contains the current component. */
     private String around = "";
 
-    private SchemaRules(String file) {
+    private FormSchemaValidator(String file) {
         this.file = file;
     }
 
     static ObjectNode verified(String file, String json) {
-        SchemaRules rules = new SchemaRules(file);
+        FormSchemaValidator rules = new FormSchemaValidator(file);
         try {
             if (JSON.readTree(json) instanceof ObjectNode form) {
                 ModelerExtras.normalise(form);
@@ -49,7 +49,7 @@ final class SchemaRules {
         } catch (JacksonException e) {
             rules.refuse("", SchemaReason.of("not-json", e.getOriginalMessage()));
         }
-        throw new FormSchemaRefused(rules.problems);
+        throw new UnsupportedFormSchemaException(rules.problems);
     }
 
     private void form(ObjectNode form) {
@@ -70,7 +70,7 @@ final class SchemaRules {
         }
         components(form.path("components"), new Level("", new HashSet<>(), false, false, "", ""), 1);
         around = "";
-        if (problems.isEmpty() && form.path("components").valueStream().anyMatch(SchemaRules::isStep)) {
+        if (problems.isEmpty() && form.path("components").valueStream().anyMatch(FormSchemaValidator::isStep)) {
             steps(form.path("components"));
         }
     }
@@ -115,13 +115,13 @@ final class SchemaRules {
                     .ifPresentOrElse(
                             type -> component(type, component, place, level, depth),
                             () -> refuse(
-                                    called(component, place, level),
-                                    SchemaReason.of("type", typeName, FieldType.answered())));
+                                    describe(component, place, level),
+                                    SchemaReason.of("type", typeName, FieldType.inputTypeNames())));
         }
     }
 
     /** Names a component so that the form's author can find it: by key, id or label, or else by its position in the file. */
-    private static String called(JsonNode component, String place, Level level) {
+    private static String describe(JsonNode component, String place, Level level) {
         return Stream.of("key", "path", "id")
                 .map(it -> component.path(it).asString(""))
                 .filter(it -> !it.isEmpty())
@@ -135,7 +135,7 @@ final class SchemaRules {
 
     private void component(FieldType type, ObjectNode component, String place, Level level, int depth) {
         String name = SchemaEdits.name(component);
-        String path = name.isEmpty() ? called(component, place, level) : level.prefix() + name;
+        String path = name.isEmpty() ? describe(component, place, level) : level.prefix() + name;
         boolean keyless = SchemaEdits.key(component).isEmpty();
         if (keyless && type != FieldType.GROUP && type != FieldType.TEXT && type != FieldType.SEPARATOR) {
             refuse(path, SchemaReason.of("key", type == FieldType.LIST ? "path" : "key"));
@@ -190,15 +190,15 @@ final class SchemaRules {
                                 .asString(""))
                 || component.path("label").asString("").isBlank()) {
             refuse(path, SchemaReason.of("folded"));
-        } else if (type == FieldType.LIST ? isRequired(component) : asks(component)) {
+        } else if (type == FieldType.LIST ? isRequired(component) : hasRequiredField(component)) {
             refuse(path, SchemaReason.of("folded-required"));
         }
     }
 
-    private static boolean asks(JsonNode group) {
+    private static boolean hasRequiredField(JsonNode group) {
         return group.path("components")
                 .valueStream()
-                .anyMatch(it -> isRequired(it) || it.path("type").asString("").equals("group") && asks(it));
+                .anyMatch(it -> isRequired(it) || it.path("type").asString("").equals("group") && hasRequiredField(it));
     }
 
     private static boolean isRequired(JsonNode component) {

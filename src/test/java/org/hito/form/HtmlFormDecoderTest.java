@@ -18,7 +18,7 @@ import org.springframework.util.MultiValueMap;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Tests converting a browser's form submission to the JSON that the REST API takes. */
-class FormBodyTest {
+class HtmlFormDecoderTest {
     private final FormSchema schema = TestForms.showcase();
 
     /** {@code a=1&a=2}, unescaped. */
@@ -32,7 +32,7 @@ class FormBodyTest {
     }
 
     private ObjectNode decoded(String query) {
-        return FormBody.decode(schema, sent(query));
+        return HtmlFormDecoder.decode(schema, sent(query));
     }
 
     @Test
@@ -80,7 +80,7 @@ class FormBodyTest {
         FormSchema form = TestForms.form("{'type':'number','key':'value','label':'Valor'}");
         LocaleContextHolder.setLocale(Locale.forLanguageTag(language));
         try {
-            assertThat(FormBody.decode(form, sent("value=" + typed))
+            assertThat(HtmlFormDecoder.decode(form, sent("value=" + typed))
                             .path("value")
                             .decimalValue())
                     .isEqualByComparingTo(number);
@@ -95,7 +95,7 @@ class FormBodyTest {
                 "{'type':'textfield','key':'activity','label':'A','properties':{'holds':'activity','names':'called'}}",
                 "{'type':'textfield','key':'called','label':'B'}");
 
-        assertThat(FormBody.decode(form, sent("activity=1410&called="))
+        assertThat(HtmlFormDecoder.decode(form, sent("activity=1410&called="))
                         .path("called")
                         .asString(""))
                 .startsWith("Confección de prendas de vestir");
@@ -106,7 +106,7 @@ class FormBodyTest {
         ObjectNode data = decoded("firms=doce&start=15/03/2027&agreed=quizás");
 
         assertThat(data).isEqualTo(json("{'firms':'doce','start':'15/03/2027','agreed':'quizás'}"));
-        assertThat(errors(FormData.check(schema, data, json("{}"), FormData.Mode.DRAFT)))
+        assertThat(errors(FormDataValidator.check(schema, data, json("{}"), FormDataValidator.Mode.DRAFT)))
                 .containsExactly("firms type", "start type", "agreed type");
     }
 
@@ -139,15 +139,15 @@ class FormBodyTest {
                 "{'type':'number','key':'round','label':'R','readonly':true}",
                 "{'type':'textfield','key':'why','label':'W','conditional':{'hide':'=round = 1'}}");
 
-        assertThat(FormBody.decode(form, sent("why=x"), json("{'round':1}"))).isEmpty();
-        assertThat(FormBody.decode(form, sent("why=x"), json("{'round':2}"))).hasSize(1);
+        assertThat(HtmlFormDecoder.decode(form, sent("why=x"), json("{'round':1}"))).isEmpty();
+        assertThat(HtmlFormDecoder.decode(form, sent("why=x"), json("{'round':2}"))).hasSize(1);
     }
 
     @Test
     void parametersThatAreNoFieldReachTheCheck() {
         ObjectNode data = decoded("approved=true&director=Eva&actors[0].approved=true&actors[0].name=EPM&x[0]=1");
 
-        assertThat(errors(FormData.check(schema, data, json("{}"), FormData.Mode.DRAFT)))
+        assertThat(errors(FormDataValidator.check(schema, data, json("{}"), FormDataValidator.Mode.DRAFT)))
                 .containsExactly("director readonly", "approved unknown", "actors[0].approved unknown", "x[0] unknown");
     }
 
@@ -155,7 +155,7 @@ class FormBodyTest {
     void aNewFileReplacesTheOneBeforeWhereThereIsRoomForOne() {
         FormSchema one = TestForms.form("{'type':'filepicker','key':'minutes','label':'M'}");
 
-        assertThat(FormBody.decode(one, sent("minutes=old&minutes=new"))).isEqualTo(json("{'minutes':['new']}"));
+        assertThat(HtmlFormDecoder.decode(one, sent("minutes=old&minutes=new"))).isEqualTo(json("{'minutes':['new']}"));
     }
 
     @Test
@@ -169,7 +169,7 @@ class FormBodyTest {
 
         MultiValueMap<String, String> huge = new LinkedMultiValueMap<>();
         huge.add("name", "x".repeat(17_000_000));
-        assertThatThrownBy(() -> FormBody.decode(schema, huge)).isInstanceOf(TooLarge.class);
+        assertThatThrownBy(() -> HtmlFormDecoder.decode(schema, huge)).isInstanceOf(TooLarge.class);
     }
 
     @Test
@@ -211,12 +211,12 @@ class FormBodyTest {
             ObjectNode data = edited("_shown=conditions[0]&conditions[0].rating=4&_action=" + action);
             assertThat(data).isEqualTo(json("{'conditions':[{'rating':4}]}"));
         }
-        assertThat(FormBody.isEdit(sent("_action=complete"))).isFalse();
-        assertThat(FormBody.isEdit(sent("name=x"))).isFalse();
-        assertThat(FormBody.isEdit(sent("_action=remove:actors[0]"))).isTrue();
+        assertThat(HtmlFormDecoder.isEdit(sent("_action=complete"))).isFalse();
+        assertThat(HtmlFormDecoder.isEdit(sent("name=x"))).isFalse();
+        assertThat(HtmlFormDecoder.isEdit(sent("_action=remove:actors[0]"))).isTrue();
     }
 
     private ObjectNode edited(String query) {
-        return FormBody.edit(schema, sent(query), json("{}"));
+        return HtmlFormDecoder.edit(schema, sent(query), json("{}"));
     }
 }

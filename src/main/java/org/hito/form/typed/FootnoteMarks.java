@@ -3,7 +3,7 @@ package org.hito.form.typed;
 import java.util.regex.Pattern;
 
 /** Removes provisional and footnote marks, as in {@code 2024pr}, {@code 2022 (p)}, {@code 12,5*} and {@code Enero 1/}. */
-public final class Marks {
+public final class FootnoteMarks {
 
     private static final String STATUS = "(?:p|pr|pre|prov|provisional|preliminary?|e|est|estimado|r|rev)\\.?";
     private static final Pattern MARK = Pattern.compile("(?i)[*†‡ᵖʳᵉ]"
@@ -14,7 +14,7 @@ public final class Marks {
             + "|(?<=[\\d%)]) ?[(\\[]\\d[)\\]]$"
             + "| (?:[a-z\\d]/|/[a-z])$");
 
-    private Marks() {}
+    private FootnoteMarks() {}
 
     public static boolean isMarked(String text) {
         return MARK.matcher(text).find();

@@ -15,11 +15,11 @@ import tools.jackson.databind.node.ObjectNode;
  * key, and declares its old key ({@code properties.formerly}) and the conversion factor to the new unit
  * ({@code formerlyIn}). So existing API clients keep working, and users need not retype answers.
  */
-final class EarlierAnswers {
+final class AnswerMigration {
     static final String KEY = "formerly";
     static final String UNIT = "formerlyIn";
 
-    private EarlierAnswers() {}
+    private AnswerMigration() {}
 
     /**
      * Returns the answers under the current keys, as a copy if any key is renamed. If a client sends both the old and the

@@ -8,11 +8,11 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Builds the {@link ViewNode} tree of a form from its schema and data. */
-final class ViewBuilder {
-    private final FormReader reader;
+final class FormViewBuilder {
+    private final FormValueFormatter reader;
     private final ErrorIndex errors;
 
-    ViewBuilder(FormReader reader, ErrorIndex errors) {
+    FormViewBuilder(FormValueFormatter reader, ErrorIndex errors) {
         this.reader = reader;
         this.errors = errors;
     }
@@ -21,12 +21,12 @@ final class ViewBuilder {
         return object(schema.fields(), data, "");
     }
 
-    private record Level(JsonNode data, String at, Visibility visibility, Set<String> deciding) {}
+    private record Level(JsonNode data, String at, FieldVisibility visibility, Set<String> deciding) {}
 
     private List<ViewNode> object(List<FormField> fields, JsonNode data, String at) {
         Set<String> deciding = new HashSet<>();
         deciding(fields, deciding);
-        return level(fields, new Level(data, at, new Visibility(offered(fields, data), null), deciding), false);
+        return level(fields, new Level(data, at, new FieldVisibility(withDefaults(fields, data), null), deciding), false);
     }
 
     private static void deciding(List<FormField> fields, Set<String> deciding) {
@@ -39,16 +39,16 @@ final class ViewBuilder {
     }
 
     /** Returns the data with defaults filled in for missing values. */
-    private static ObjectNode offered(List<FormField> fields, JsonNode data) {
-        ObjectNode offered = Visibility.orEmpty(data).deepCopy();
-        offer(fields, offered);
+    private static ObjectNode withDefaults(List<FormField> fields, JsonNode data) {
+        ObjectNode offered = FieldVisibility.orEmpty(data).deepCopy();
+        applyDefaults(fields, offered);
         return offered;
     }
 
-    private static void offer(List<FormField> fields, ObjectNode data) {
+    private static void applyDefaults(List<FormField> fields, ObjectNode data) {
         for (FormField field : fields) {
             if (!field.hasKey()) {
-                offer(field.children(), data);
+                applyDefaults(field.children(), data);
             } else if (!data.has(field.key())) {
                 field.defaultValue().ifPresent(value -> data.set(field.key(), value));
             }
