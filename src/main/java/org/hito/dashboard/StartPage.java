@@ -66,7 +66,7 @@ public class StartPage {
     public record Group(UUID id, String theme, List<String> projects) {}
 
     /** What an auditor sees first. */
-    public record AuditorSection(List<Round> decisions, List<InitiativeHistory.Told> entries) {}
+    public record AuditorSection(List<Round> decisions, List<InitiativeHistory.DescribedEntry> entries) {}
 
     /** @param trailOpen the application could change the audit log, because both database roles are the same */
     public record AdminSection(boolean trailOpen) {}
@@ -215,7 +215,7 @@ public class StartPage {
         return new AuditorSection(
                 rounds.page(new RoundList.Filter(null, null, RoundStatus.CLOSED), null, TASKS)
                         .items(),
-                sentences.told(history.newest(ENTRIES)));
+                sentences.describe(history.newest(ENTRIES)));
     }
 
     private boolean auditLogWritable() {

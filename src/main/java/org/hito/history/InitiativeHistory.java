@@ -42,7 +42,7 @@ public class InitiativeHistory {
      *
      * @param who name of the person, or null for the system
      */
-    public record Told(HistoryEntry entry, String sentence, PeopleNames.@Nullable Name who) {
+    public record DescribedEntry(HistoryEntry entry, String sentence, PeopleNames.@Nullable Name who) {
 
         private static final String INITIATIVE = "initiative:";
 
@@ -78,14 +78,14 @@ public class InitiativeHistory {
     private static final String TASK = "task.";
 
     private final History history;
-    private final HistorySight sight;
+    private final HistoryRedactor sight;
     private final InitiativeAccess access;
     private final PeopleNames people;
-    private final ActedFor actedFor;
+    private final EntryAuthorNames entryAuthorNames;
     private final Projects projects;
-    private final TrailNames names;
-    private final HoldersThen holders;
-    private final TrailSentences sentences;
+    private final AuditNames names;
+    private final RecusedHolderResolver holders;
+    private final AuditSentences sentences;
     private final TaskThings things;
     private final ItemTitles titles;
     private final Past past;
@@ -93,14 +93,14 @@ public class InitiativeHistory {
 
     InitiativeHistory(
             History history,
-            HistorySight sight,
+            HistoryRedactor sight,
             InitiativeAccess access,
             PeopleNames people,
-            ActedFor actedFor,
+            EntryAuthorNames entryAuthorNames,
             Projects projects,
-            TrailNames names,
-            HoldersThen holders,
-            TrailSentences sentences,
+            AuditNames names,
+            RecusedHolderResolver holders,
+            AuditSentences sentences,
             TaskThings things,
             ItemTitles titles,
             Past past,
@@ -109,7 +109,7 @@ public class InitiativeHistory {
         this.sight = sight;
         this.access = access;
         this.people = people;
-        this.actedFor = actedFor;
+        this.entryAuthorNames = entryAuthorNames;
         this.projects = projects;
         this.names = names;
         this.holders = holders;
@@ -121,18 +121,18 @@ public class InitiativeHistory {
     }
 
     @Transactional(readOnly = true)
-    public PageOf<Told> page(UUID id, Filter filter, @Nullable String after, int limit) {
+    public PageOf<DescribedEntry> page(UUID id, Filter filter, @Nullable String after, int limit) {
         Initiative initiative = access.visible(id);
-        return history.page(query(initiative, filter), after, limit).with(found -> told(found, sight.on(initiative)));
+        return history.page(query(initiative, filter), after, limit).with(found -> describe(found, sight.on(initiative)));
     }
 
     /** @param seq as given in the URL; anything but a number is not found */
     @Transactional(readOnly = true)
-    public Told entry(UUID id, String seq) {
+    public DescribedEntry entry(UUID id, String seq) {
         Initiative initiative = access.visible(id);
         HistoryEntry entry = past.one(HistoryEntry::at, () -> history.entry(AuditStream.initiative(id), number(seq))
                 .orElseThrow(() -> new NotFound("problem.entry-not-found")));
-        return told(List.of(entry), sight.on(initiative)).get(0);
+        return describe(List.of(entry), sight.on(initiative)).get(0);
     }
 
     static long number(String seq) {
@@ -145,7 +145,7 @@ public class InitiativeHistory {
 
     /** Returns a test for the entries whose whole content the current user may read, for a caller that passes them on. */
     @Transactional(readOnly = true)
-    public Predicate<HistoryEntry> whole(UUID id) {
+    public Predicate<HistoryEntry> fullyReadableTest(UUID id) {
         UnaryOperator<HistoryEntry> readable = readable(id);
         return entry -> readable.apply(entry).equals(entry);
     }
@@ -158,7 +158,7 @@ public class InitiativeHistory {
                 .collect(Collectors.toSet()));
         Map<UUID, Sight> sights = access.sights(concerned);
         Set<Sight> readers = EnumSet.of(Sight.AUDIT, Sight.TEAM, Sight.BODY);
-        Map<UUID, HistorySight.Glance> glances = sight.on(concerned.stream()
+        Map<UUID, HistoryRedactor.Visibility> glances = sight.on(concerned.stream()
                 .filter(it -> readers.contains(sights.get(it.id())))
                 .toList());
         return entries.stream()
@@ -187,19 +187,19 @@ public class InitiativeHistory {
     }
 
     /** Describes entries of any stream without redaction; the caller checks access. Tasks are shown with their subject. */
-    public List<Told> told(List<HistoryEntry> entries) {
-        return told(entries, projects(entries), it -> true);
+    public List<DescribedEntry> describe(List<HistoryEntry> entries) {
+        return describe(entries, projects(entries), it -> true);
     }
 
     /** Redacts and describes entries. A user who may not read a task's answers does not see its subject either. */
-    private List<Told> told(List<HistoryEntry> found, HistorySight.Glance glance) {
-        List<HistoryEntry> entries = HistorySight.cut(found, glance);
-        return told(entries, projects(entries), it -> !glance.sight().submittedOnly() || hasAnswers(it));
+    private List<DescribedEntry> describe(List<HistoryEntry> found, HistoryRedactor.Visibility visibility) {
+        List<HistoryEntry> entries = HistoryRedactor.redact(found, visibility);
+        return describe(entries, projects(entries), it -> !visibility.sight().submittedOnly() || hasAnswers(it));
     }
 
     /** Describes entries for their project's own page, without naming the project. */
-    List<Told> toldInProject(List<HistoryEntry> entries) {
-        return told(entries, Map.of(), it -> true);
+    List<DescribedEntry> describeInProject(List<HistoryEntry> entries) {
+        return describe(entries, Map.of(), it -> true);
     }
 
     private static boolean hasAnswers(HistoryEntry entry) {
@@ -219,8 +219,8 @@ public class InitiativeHistory {
         return entry.event().startsWith(TASK) && project != null ? UUID.fromString(project.toString()) : null;
     }
 
-    private List<Told> told(List<HistoryEntry> entries, Map<UUID, String> about, Predicate<HistoryEntry> open) {
-        Function<HistoryEntry, PeopleNames.@Nullable Name> actors = actedFor.in(entries);
+    private List<DescribedEntry> describe(List<HistoryEntry> entries, Map<UUID, String> about, Predicate<HistoryEntry> open) {
+        Function<HistoryEntry, PeopleNames.@Nullable Name> actors = entryAuthorNames.in(entries);
         Map<HistoryEntry, HistoryEntry> held = holders.in(entries);
         Map<UUID, String> named =
                 names.in(Stream.concat(entries.stream(), held.values().stream()).toList());
@@ -232,7 +232,7 @@ public class InitiativeHistory {
                     PeopleNames.Name who = actors.apply(it);
                     UUID project = project(it);
                     String thing = project == null ? subjects.get(task(it)) : about.get(project);
-                    return new Told(
+                    return new DescribedEntry(
                             it,
                             sentences.of(
                                     held.getOrDefault(it, it), who == null ? null : who.displayName(), thing, named),

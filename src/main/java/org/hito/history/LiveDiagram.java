@@ -49,7 +49,7 @@ public class LiveDiagram {
      * @param elsewhere steps that were completed before the import
      * @param readable whether the user may see what was entered at that moment
      */
-    public record Life(
+    public record Lifecycle(
             String process,
             UUID key,
             UUID initiative,
@@ -68,7 +68,7 @@ public class LiveDiagram {
      *
      * @param years the operating years that follow an initiative's creation, if its lifecycle is shown
      */
-    public record Shown(
+    public record DiagramView(
             ProcessNode node,
             String name,
             List<Crumb> above,
@@ -83,19 +83,19 @@ public class LiveDiagram {
      * @param path of the task, if the user may do it
      * @param hidden whether it has answers that the user may not see yet
      */
-    public record Act(
+    public record StepTask(
             TaskTrace task, @Nullable String who, @Nullable String path, List<FormValue> form, boolean hidden) {}
 
     /** @param called diagrams that the step has called, oldest first */
-    public record Step(String name, String state, String purpose, List<Act> acts, List<Crumb> called) {}
+    public record Step(String name, String state, String purpose, List<StepTask> acts, List<Crumb> called) {}
 
     private final Processes processes;
     private final Models models;
     private final TasksOfProcess tasks;
     private final MyTasks myTasks;
     private final People people;
-    private final EntryReading reading;
-    private final HistorySight sight;
+    private final AuditEntryFormatter reading;
+    private final HistoryRedactor sight;
     private final ProjectAccess projects;
     private final YearTold years;
     private final Past past;
@@ -107,8 +107,8 @@ public class LiveDiagram {
             TasksOfProcess tasks,
             MyTasks myTasks,
             People people,
-            EntryReading reading,
-            HistorySight sight,
+            AuditEntryFormatter reading,
+            HistoryRedactor sight,
             ProjectAccess projects,
             YearTold years,
             Past past,
@@ -126,19 +126,19 @@ public class LiveDiagram {
         this.taskAssigneeFinder = taskAssigneeFinder;
     }
 
-    public Life of(Initiative initiative) {
-        return new Life(
+    public Lifecycle of(Initiative initiative) {
+        return new Lifecycle(
                 LIFECYCLE,
                 initiative.id(),
                 initiative.id(),
                 "/initiatives/" + initiative.id() + "/diagram",
-                StepsBefore.of(initiative),
+                StepsBeforeImport.of(initiative),
                 at -> sight.mayRead(initiative, at));
     }
 
     /** The diagrams of a project. Its forms are visible to users who may see its work in progress. */
-    public Life of(Project project) {
-        return new Life(
+    public Lifecycle of(Project project) {
+        return new Lifecycle(
                 GATING,
                 project.id(),
                 project.initiative(),
@@ -150,7 +150,7 @@ public class LiveDiagram {
     /**
      * Returns the URL of a process instance's diagram, or null if its lifecycle has no diagram pages.
      *
-     * @param life the lifecycle process
+     * @param lifecycle the lifecycle process
      * @param process instance
      */
     public static @Nullable String path(String life, @Nullable String key, String process) {
@@ -159,8 +159,8 @@ public class LiveDiagram {
     }
 
     /** Returns the process tree, whose root is the lifecycle. */
-    public ProcessNode root(Life life) {
-        List<ProcessNode> roots = processes.tree(life.process(), life.key().toString());
+    public ProcessNode root(Lifecycle lifecycle) {
+        List<ProcessNode> roots = processes.tree(lifecycle.process(), lifecycle.key().toString());
         if (roots.isEmpty()) {
             throw new NotFound("problem.diagram-not-found");
         }
@@ -168,11 +168,11 @@ public class LiveDiagram {
     }
 
     /** @param process id of a process of the tree, or null for its root */
-    public Shown show(Life life, @Nullable String process) {
-        List<ProcessNode> way = way(life, process);
+    public DiagramView show(Lifecycle lifecycle, @Nullable String process) {
+        List<ProcessNode> way = ancestry(lifecycle, process);
         ProcessNode node = way.get(way.size() - 1);
-        String base = life.base();
-        return new Shown(
+        String base = lifecycle.base();
+        return new DiagramView(
                 node,
                 name(node),
                 way.subList(0, way.size() - 1).stream()
@@ -183,7 +183,7 @@ public class LiveDiagram {
                         .map(it -> new Line(
                                 it.id(),
                                 it.name(),
-                                state(life, node, it.id()),
+                                state(lifecycle, node, it.id()),
                                 it.kind().human(),
                                 base + "/" + node.id() + "/steps/" + it.id(),
                                 called(node, it.id())
@@ -191,19 +191,19 @@ public class LiveDiagram {
                                         .map(child -> base + "/" + child.id())
                                         .orElse(null)))
                         .toList(),
-                process == null ? years(life) : List.of());
+                process == null ? years(lifecycle) : List.of());
     }
 
-    private List<Crumb> years(Life life) {
-        return led(life).stream()
+    private List<Crumb> years(Lifecycle lifecycle) {
+        return operatingYears(lifecycle).stream()
                 .flatMap(year ->
-                        tree(year).map(it -> new Crumb(String.valueOf(year.year()), life.base() + "/" + it.id())))
+                        tree(year).map(it -> new Crumb(String.valueOf(year.year()), lifecycle.base() + "/" + it.id())))
                 .toList();
     }
 
     /** Returns the initiative's operating years, each of which has its own diagram. */
-    private List<YearTold.Led> led(Life life) {
-        return life.process().equals(LIFECYCLE) ? years.all(life.key()) : List.of();
+    private List<YearTold.Led> operatingYears(Lifecycle lifecycle) {
+        return lifecycle.process().equals(LIFECYCLE) ? years.all(lifecycle.key()) : List.of();
     }
 
     private Stream<ProcessNode> tree(YearTold.Led year) {
@@ -211,8 +211,8 @@ public class LiveDiagram {
     }
 
     /** What happened at one step of a process. */
-    public Step step(Life life, String process, String element) {
-        List<ProcessNode> way = way(life, process);
+    public Step step(Lifecycle lifecycle, String process, String element) {
+        List<ProcessNode> way = ancestry(lifecycle, process);
         ProcessNode node = way.get(way.size() - 1);
         var locale = LocaleContextHolder.getLocale();
         boolean known = models.stepsOf(node.definitionId(), locale).stream()
@@ -222,27 +222,27 @@ public class LiveDiagram {
         }
         return new Step(
                 models.labelIn(node.definitionId(), element, locale),
-                state(life, node, element),
+                state(lifecycle, node, element),
                 models.documentation(node.definitionId(), element, locale),
-                acts(life, tasks.at(node.id(), element)),
+                acts(lifecycle, tasks.at(node.id(), element)),
                 called(node, element)
-                        .map(it -> new Crumb(name(it), life.base() + "/" + it.id()))
+                        .map(it -> new Crumb(name(it), lifecycle.base() + "/" + it.id()))
                         .toList());
     }
 
-    private List<Act> acts(Life life, List<TaskTrace> traces) {
+    private List<StepTask> acts(Lifecycle lifecycle, List<TaskTrace> traces) {
         Map<UUID, PersonView> names = people.all(
                 traces.stream().flatMap(it -> Stream.ofNullable(it.doneBy())).collect(Collectors.toSet()));
         Set<String> mine = traces.stream().anyMatch(TaskTrace::open)
-                ? myTasks.page(life.initiative(), MyTasks.Scope.BOTH, null, PageLimit.MAX).items().stream()
+                ? myTasks.page(lifecycle.initiative(), MyTasks.Scope.BOTH, null, PageLimit.MAX).items().stream()
                         .map(MyTasks.TaskView::id)
                         .collect(Collectors.toSet())
                 : Set.of();
         Map<String, String> inCharge = taskAssigneeFinder.namesIn(
-                life.initiative(),
+                lifecycle.initiative(),
                 traces.stream().filter(TaskTrace::open).map(TaskTrace::id).toList());
         return traces.stream()
-                .map(it -> act(life, it, it.open() ? inCharge.get(it.id()) : doneBy(it, names), mine))
+                .map(it -> act(lifecycle, it, it.open() ? inCharge.get(it.id()) : doneBy(it, names), mine))
                 .toList();
     }
 
@@ -251,10 +251,10 @@ public class LiveDiagram {
         return person == null ? null : person.displayName();
     }
 
-    private Act act(Life life, TaskTrace trace, @Nullable String who, Set<String> mine) {
+    private StepTask act(Lifecycle lifecycle, TaskTrace trace, @Nullable String who, Set<String> mine) {
         boolean entered = trace.doneAt() != null && trace.seat() == null;
-        boolean visible = entered && life.readable().test(Objects.requireNonNull(trace.doneAt()));
-        return new Act(
+        boolean visible = entered && lifecycle.readable().test(Objects.requireNonNull(trace.doneAt()));
+        return new StepTask(
                 trace,
                 who,
                 trace.open() && mine.contains(trace.id()) ? "/tasks/" + trace.id() : null,
@@ -266,14 +266,14 @@ public class LiveDiagram {
         return models.labelIn(node.definitionId(), node.definition(), LocaleContextHolder.getLocale());
     }
 
-    private static String state(Life life, ProcessNode node, String element) {
+    private static String state(Lifecycle lifecycle, ProcessNode node, String element) {
         if (node.activeElements().contains(element)) {
             return "ACTIVE";
         }
         if (node.finishedElements().contains(element)) {
             return "DONE";
         }
-        return node.definition().equals(life.process()) && life.elsewhere().contains(element) ? "BEFORE" : "OPEN";
+        return node.definition().equals(lifecycle.process()) && lifecycle.elsewhere().contains(element) ? "BEFORE" : "OPEN";
     }
 
     private static Stream<ProcessNode> called(ProcessNode node, String element) {
@@ -281,8 +281,8 @@ public class LiveDiagram {
     }
 
     /** Returns the processes from the root down to this one; 404 if it belongs to another lifecycle. */
-    private List<ProcessNode> way(Life life, @Nullable String process) {
-        return past.one(LiveDiagram::began, () -> wayTo(life, process));
+    private List<ProcessNode> ancestry(Lifecycle lifecycle, @Nullable String process) {
+        return past.one(LiveDiagram::began, () -> findAncestry(lifecycle, process));
     }
 
     /** Returns when the last process began: when it left its start event, which happens at once. */
@@ -293,12 +293,12 @@ public class LiveDiagram {
                 .orElseThrow(() -> new NotFound("problem.diagram-not-found"));
     }
 
-    private List<ProcessNode> wayTo(Life life, @Nullable String process) {
-        ProcessNode root = root(life);
+    private List<ProcessNode> findAncestry(Lifecycle lifecycle, @Nullable String process) {
+        ProcessNode root = root(lifecycle);
         return process == null
                 ? List.of(root)
                 : find(root, process)
-                        .or(() -> led(life).stream()
+                        .or(() -> operatingYears(lifecycle).stream()
                                 .flatMap(this::tree)
                                 .flatMap(it -> find(it, process).stream())
                                 .findFirst()

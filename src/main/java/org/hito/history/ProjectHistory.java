@@ -27,7 +27,7 @@ public class ProjectHistory {
     private final History history;
     private final InitiativeHistory sentences;
     private final Initiatives initiatives;
-    private final HistorySight sight;
+    private final HistoryRedactor sight;
     private final RoundList rounds;
 
     ProjectHistory(
@@ -35,7 +35,7 @@ public class ProjectHistory {
             History history,
             InitiativeHistory sentences,
             Initiatives initiatives,
-            HistorySight sight,
+            HistoryRedactor sight,
             RoundList rounds) {
         this.access = access;
         this.history = history;
@@ -46,7 +46,7 @@ public class ProjectHistory {
     }
 
     @Transactional(readOnly = true)
-    public PageOf<InitiativeHistory.Told> page(UUID id, boolean newestFirst, @Nullable String after, int limit) {
+    public PageOf<InitiativeHistory.DescribedEntry> page(UUID id, boolean newestFirst, @Nullable String after, int limit) {
         Project project = access.visible(id);
         if (!access.seesWork(project)) {
             throw new NotAllowed("problem.history-not-visible");
@@ -55,7 +55,7 @@ public class ProjectHistory {
         Map<String, String> things = new HashMap<>(Map.of(id.toString(), "project"));
         if (!access.seesWorkOf(initiative)) {
             return history.about(AuditStream.initiative(initiative), things, newestFirst, after, limit)
-                    .with(found -> sentences.toldInProject(
+                    .with(found -> sentences.describeInProject(
                             found.stream().map(sight::outsideTheTeam).toList()));
         }
         // the entries of a vote do not name the project, and only the first names the matter
@@ -65,8 +65,8 @@ public class ProjectHistory {
                     things.put(it.id().toString(), "round");
                     things.put(it.item().id().toString(), "item");
                 });
-        HistorySight.Glance glance = sight.on(initiatives.get(initiative));
+        HistoryRedactor.Visibility visibility = sight.on(initiatives.get(initiative));
         return history.about(AuditStream.initiative(initiative), things, newestFirst, after, limit)
-                .with(found -> sentences.toldInProject(HistorySight.cut(found, glance)));
+                .with(found -> sentences.describeInProject(HistoryRedactor.redact(found, visibility)));
     }
 }

@@ -26,7 +26,7 @@ import org.springframework.stereotype.Component;
 public class RecordDetails {
 
     /** An audit entry about the record, with the values that it changed or annulled. */
-    public record Change(InitiativeHistory.Told told, List<EntryReading.Line> lines) {}
+    public record Change(InitiativeHistory.DescribedEntry told, List<AuditEntryFormatter.Line> lines) {}
 
     private static final int MAX_CHANGES = 100;
 
@@ -34,7 +34,7 @@ public class RecordDetails {
     private final CorrectRecord correction;
     private final History history;
     private final InitiativeHistory sentences;
-    private final EntryReading reading;
+    private final AuditEntryFormatter reading;
     private final TeamAccess team;
     private final People people;
     private final Annulments annulments;
@@ -45,7 +45,7 @@ public class RecordDetails {
             CorrectRecord correction,
             History history,
             InitiativeHistory sentences,
-            EntryReading reading,
+            AuditEntryFormatter reading,
             TeamAccess team,
             People people,
             Annulments annulments,
@@ -84,7 +84,7 @@ public class RecordDetails {
     public Optional<List<Change>> changes(AnyRecord record) {
         return record.changes()
                 .filter(log -> readsChanges(record, log))
-                .map(log -> sentences.told(history.of(log, MAX_CHANGES)).stream()
+                .map(log -> sentences.describe(history.of(log, MAX_CHANGES)).stream()
                         .map(it -> new Change(it, lines(it.entry())))
                         .toList());
     }
@@ -97,8 +97,8 @@ public class RecordDetails {
                         || records.permission(record).isGranted());
     }
 
-    private List<EntryReading.Line> lines(HistoryEntry entry) {
-        List<EntryReading.Line> lines = reading.lines(entry).stream()
+    private List<AuditEntryFormatter.Line> lines(HistoryEntry entry) {
+        List<AuditEntryFormatter.Line> lines = reading.lines(entry).stream()
                 .map(this::named)
                 .filter(it -> !it.technical())
                 .toList();
@@ -110,19 +110,19 @@ public class RecordDetails {
     }
 
     /** A changed reference, such as the firm, is shown by the titles of the two records. */
-    private EntryReading.Line named(EntryReading.Line line) {
+    private AuditEntryFormatter.Line named(AuditEntryFormatter.Line line) {
         String before = line.before();
         if (before == null || Ids.find(line.after()).isEmpty()) {
             return line;
         }
         Map<UUID, String> titles =
-                lookup.titles(TrailNames.ids(before + " " + line.after()).toList());
-        String after = TrailNames.inWords(line.after(), titles);
-        return new EntryReading.Line(
-                line.key(), line.label(), TrailNames.inWords(before, titles), after, TrailNames.isIds(after));
+                lookup.titles(AuditNames.ids(before + " " + line.after()).toList());
+        String after = AuditNames.withNames(line.after(), titles);
+        return new AuditEntryFormatter.Line(
+                line.key(), line.label(), AuditNames.withNames(before, titles), after, AuditNames.isIds(after));
     }
 
-    private static boolean repeatsTitle(EntryReading.Line line, List<EntryReading.Line> lines) {
+    private static boolean repeatsTitle(AuditEntryFormatter.Line line, List<AuditEntryFormatter.Line> lines) {
         return line.key().equals(Annulments.TITLE)
                 && lines.stream()
                         .anyMatch(

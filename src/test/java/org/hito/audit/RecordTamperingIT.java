@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.hito.audit.RecordTampering.Compared;
 import org.hito.audit.record.SummaryCheck;
-import org.hito.history.DifferenceWords;
+import org.hito.history.DifferenceFormatter;
 import org.hito.platform.past.Past;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
@@ -191,7 +191,7 @@ class RecordTamperingIT {
     SummaryCheck summaries;
 
     @Autowired
-    DifferenceWords words;
+    DifferenceFormatter words;
 
     @Autowired
     DataSource database;

@@ -57,13 +57,13 @@ class EntryKeysTest {
 
     @Test
     void bothSidesOfAChangeStandTogether() {
-        assertThat(TwoSides.joined("actor.renamed", Map.of("earlier", "Café", "name", "Café del Norte")))
+        assertThat(BeforeAfterPairs.joined("actor.renamed", Map.of("earlier", "Café", "name", "Café del Norte")))
                 .isEqualTo(Map.of("name", Map.of("before", "Café", "after", "Café del Norte")));
-        assertThat(TwoSides.joined(
+        assertThat(BeforeAfterPairs.joined(
                         "identity.person-changed",
                         Map.of("name", "Ana", "displayName", Map.of("before", "Ana", "after", "Ana Ruiz"))))
                 .isEqualTo(Map.of("name", Map.of("before", "Ana", "after", "Ana Ruiz")));
-        assertThat(TwoSides.joined(
+        assertThat(BeforeAfterPairs.joined(
                         "council.ballot-changed",
                         Map.of(
                                 "vote", "APPROVE",
@@ -73,7 +73,7 @@ class EntryKeysTest {
                 .isEqualTo(Map.of(
                         "vote", Map.of("before", "REJECT", "after", "APPROVE"),
                         "grounds", Map.of("before", "Cuesta", "after", "Cuesta")));
-        assertThat(TwoSides.joined("results.measurement-corrected", Map.of("was", 3)))
+        assertThat(BeforeAfterPairs.joined("results.measurement-corrected", Map.of("was", 3)))
                 .as("one side that is hidden leaves the other")
                 .isEqualTo(Map.of("was", 3));
     }

@@ -276,7 +276,7 @@ class HistoryByRoleTest {
                         HistoryQuery.all(AuditStream.initiative(asked.initiative())), after, PageLimit.MAX))
                 .filter(it -> it.event().startsWith("council.recusal-"))
                 .toList();
-        assertThat(told.told(recorded)).hasSize(2).allMatch(it -> it.sentence().contains(name));
+        assertThat(told.describe(recorded)).hasSize(2).allMatch(it -> it.sentence().contains(name));
         List<HistoryEntry> earlier = recorded.stream()
                 .map(it -> {
                     Map<String, Object> data = new HashMap<>(it.data());
@@ -284,7 +284,7 @@ class HistoryByRoleTest {
                     return it.with(data);
                 })
                 .toList();
-        assertThat(told.told(earlier))
+        assertThat(told.describe(earlier))
                 .as("the round knows who held the seat")
                 .hasSize(2)
                 .allMatch(it -> it.sentence().contains(name));

@@ -17,7 +17,7 @@ import org.hito.audit.HistoryEntry;
 import org.hito.audit.record.Aspect;
 import org.hito.audit.record.RecordTypes;
 import org.hito.council.round.RestrictedDocuments;
-import org.hito.history.HistorySight.Glance;
+import org.hito.history.HistoryRedactor.Visibility;
 import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.platform.Actor;
 import org.hito.testing.HitoTest;
@@ -38,7 +38,7 @@ class ReadRulesTest {
     RecordTypes types;
 
     @Autowired
-    HistorySight history;
+    HistoryRedactor history;
 
     @Test
     void everyEventHasARule() throws IOException {
@@ -118,8 +118,8 @@ class ReadRulesTest {
     }
 
     /** A reader for whom everything has been submitted, so that nothing is hidden as a draft. */
-    private Glance glance(Sight sight) {
-        return new Glance(
+    private Visibility glance(Sight sight) {
+        return new Visibility(
                 sight,
                 UUID.randomUUID(),
                 Long.MAX_VALUE,

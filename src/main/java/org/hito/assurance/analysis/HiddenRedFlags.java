@@ -6,13 +6,13 @@ import org.hito.audit.Difference;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.SearchIndexCheck;
-import org.hito.history.ListsBesideTrail;
+import org.hito.history.AuditDerivedLists;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /** Detects red flags that are missing from the stored list, from which the database owner could delete them. */
 @Component
-class HiddenRedFlags implements RecordDeclaration, ListsBesideTrail {
+class HiddenRedFlags implements RecordDeclaration, AuditDerivedLists {
 
     /** The time limit for an immediate rescan. The daily scan covers the rest. */
     private static final Duration WHILE_WAITING = Duration.ofSeconds(5);

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 import org.hito.audit.History;
 import org.hito.audit.History.EntryRef;
 import org.hito.history.InitiativeHistory;
-import org.hito.history.InitiativeHistory.Told;
-import org.hito.history.TrailDesk;
+import org.hito.history.InitiativeHistory.DescribedEntry;
+import org.hito.history.AuditLogBrowser;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Cursor;
 import org.hito.platform.PageOf;
@@ -53,7 +53,7 @@ public class RedFlags {
      * @param day the date that the entry is compared with, or null
      * @param firm the firm that is on both sides, or null for other kinds of red flag
      */
-    public record FlaggedEntry(Told entry, @Nullable Told before, @Nullable String day, @Nullable Firm firm) {}
+    public record FlaggedEntry(DescribedEntry entry, @Nullable DescribedEntry before, @Nullable String day, @Nullable Firm firm) {}
 
     /**
      * @param name the name in the directory, or as it was entered
@@ -65,7 +65,7 @@ public class RedFlags {
 
     private record Row(EntryRef place, Instant at, @Nullable EntryRef before, @Nullable String day, @Nullable Firm firm) {}
 
-    private final TrailDesk desk;
+    private final AuditLogBrowser desk;
     private final RedFlagScanner look;
     private final JdbcClient jdbc;
     private final History history;
@@ -73,7 +73,7 @@ public class RedFlags {
     private final CommunityCalendar calendar;
 
     RedFlags(
-            TrailDesk desk,
+            AuditLogBrowser desk,
             RedFlagScanner look,
             JdbcClient jdbc,
             History history,
@@ -93,13 +93,13 @@ public class RedFlags {
      * @return whether the scan finished in time
      */
     public boolean scanNew(Duration atMost) {
-        desk.mustAudit();
+        desk.requireAuditor();
         return look.scanNew(atMost);
     }
 
     /** The red flags found so far, newest first. */
     public PageOf<FlaggedEntry> page(Filter filter, @Nullable String after, int limit) {
-        desk.mustAudit();
+        desk.requireAuditor();
         Cursor cursor = Cursor.parse(after, 3);
         String behind = cursor == null
                 ? ""
@@ -144,9 +144,9 @@ public class RedFlags {
                 .filter(Objects::nonNull)
                 .distinct()
                 .toList();
-        Map<EntryRef, Told> told = new HashMap<>();
+        Map<EntryRef, DescribedEntry> told = new HashMap<>();
         sentences
-                .told(new ArrayList<>(history.at(places).values()))
+                .describe(new ArrayList<>(history.at(places).values()))
                 .forEach(
                         it -> told.put(new EntryRef(it.entry().stream(), it.entry().seq()), it));
         return rows.stream()

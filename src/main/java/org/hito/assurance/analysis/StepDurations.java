@@ -17,8 +17,8 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.history.LiveDiagram;
-import org.hito.history.TrailDesk;
-import org.hito.history.TrailNames;
+import org.hito.history.AuditLogBrowser;
+import org.hito.history.AuditNames;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.platform.Ids;
 import org.hito.platform.NotFound;
@@ -72,23 +72,23 @@ public class StepDurations {
     public record Case(
             String step, String about, Duration took, Stay stay, @Nullable String path, @Nullable String task) {}
 
-    private final TrailDesk desk;
+    private final AuditLogBrowser desk;
     private final InitiativeAccess access;
     private final StepTimes times;
     private final Models models;
     private final TasksOfProcess tasks;
     private final TaskThings things;
-    private final TrailNames names;
+    private final AuditNames names;
     private final Clock clock;
 
     StepDurations(
-            TrailDesk desk,
+            AuditLogBrowser desk,
             InitiativeAccess access,
             StepTimes times,
             Models models,
             TasksOfProcess tasks,
             TaskThings things,
-            TrailNames names,
+            AuditNames names,
             Clock clock) {
         this.desk = desk;
         this.access = access;
@@ -188,7 +188,7 @@ public class StepDurations {
     /** The business keys that belong to the initiative; null for all initiatives. */
     private @Nullable Collection<String> keys(Query query) {
         if (query.initiative == null) {
-            desk.mustAudit();
+            desk.requireAuditor();
             return null;
         }
         UUID initiative = access.atWork(query.initiative).id();

@@ -14,8 +14,8 @@ import org.hito.audit.AuditLogVerifier;
 import org.hito.audit.AuditLogVerifier.Verdict;
 import org.hito.audit.record.PastRecordCheck;
 import org.hito.audit.record.KnownDifferences;
-import org.hito.history.ListsBesideTrail;
-import org.hito.history.TrailDesk;
+import org.hito.history.AuditDerivedLists;
+import org.hito.history.AuditLogBrowser;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.workflow.history.HistoryCheck;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +32,7 @@ public class IntegrityCheck {
     /** The result of "Check all". */
     public record Everything(List<Verdict> chains, List<Difference> differences) {}
 
-    private final TrailDesk desk;
+    private final AuditLogBrowser desk;
     private final InitiativeAccess access;
     private final AuditLogVerifier verifier;
     private final RecordCheck records;
@@ -40,10 +40,10 @@ public class IntegrityCheck {
     private final KnownDifferences known;
     private final HistoryCheck history;
     private final AuditReadFilter reading;
-    private final ObjectProvider<ListsBesideTrail> lists;
+    private final ObjectProvider<AuditDerivedLists> lists;
 
     IntegrityCheck(
-            TrailDesk desk,
+            AuditLogBrowser desk,
             InitiativeAccess access,
             AuditLogVerifier verifier,
             RecordCheck records,
@@ -51,7 +51,7 @@ public class IntegrityCheck {
             KnownDifferences known,
             HistoryCheck history,
             AuditReadFilter reading,
-            ObjectProvider<ListsBesideTrail> lists) {
+            ObjectProvider<AuditDerivedLists> lists) {
         this.desk = desk;
         this.access = access;
         this.verifier = verifier;
@@ -70,7 +70,7 @@ public class IntegrityCheck {
      */
     public Integrity initiative(UUID id, String path) {
         access.visible(id);
-        desk.mustAudit();
+        desk.requireAuditor();
         AuditStream stream = AuditStream.initiative(id);
         Verdict chain = verifier.verify(stream);
         records.compare(id);
@@ -83,7 +83,7 @@ public class IntegrityCheck {
 
     /** Recomputes every chain. Records are compared only if some are known to differ, since they may have been restored. */
     public List<Integrity> streams() {
-        desk.mustAudit();
+        desk.requireAuditor();
         Map<String, Verdict> chains = new LinkedHashMap<>();
         verifier.verifyAll().forEach(it -> chains.put(it.stream(), it));
         if (!records.last().isEmpty()) {
@@ -102,10 +102,10 @@ public class IntegrityCheck {
 
     /** Compares all records and process steps with the audit log. */
     public List<Difference> records() {
-        desk.mustAudit();
+        desk.requireAuditor();
         records.compare();
         // a cached list must not go on saying that nothing was found
-        lists.forEach(ListsBesideTrail::makeAnew);
+        lists.forEach(AuditDerivedLists::rebuild);
         earlier.check(WHILE_WAITING);
         List<Difference> differences = known.all();
         reading.verified("/audit/records", differences.isEmpty());
@@ -114,7 +114,7 @@ public class IntegrityCheck {
 
     /** Recomputes every chain and compares all records. */
     public Everything everything() {
-        desk.mustAudit();
+        desk.requireAuditor();
         List<Verdict> chains = verifier.verifyAll();
         List<Difference> differences = records();
         reading.verified("/audit", differences.isEmpty() && chains.stream().allMatch(Verdict::whole));

@@ -90,7 +90,7 @@ class DecisionProofScope {
             long score = scores.of(item).map(HistoryEntry::seq).orElse(0L);
             streams.put(
                     AuditStream.initiative(initiative),
-                    about.and(history.whole(initiative)).or(it -> it.seq() == score));
+                    about.and(history.fullyReadableTest(initiative)).or(it -> it.seq() == score));
         }
         told.forEach(it ->
                 streams.merge(AuditStream.body(it.body()), entry -> has(entry, "minutes", toldIds), Predicate::or));

@@ -74,7 +74,7 @@ class InitiativeProofScope {
         AuditStream stream = AuditStream.initiative(id);
         SortedMap<AuditStream, Predicate<HistoryEntry>> streams =
                 new TreeMap<>(Comparator.comparing(AuditStream::name));
-        streams.put(stream, history.whole(id));
+        streams.put(stream, history.fullyReadableTest(id));
         told.forEach(it -> streams.put(
                 AuditStream.body(it.body()),
                 entry -> entry.data() != null

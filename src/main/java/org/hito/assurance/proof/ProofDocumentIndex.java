@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 import org.hito.audit.AuditStream;
 import org.hito.audit.History;
 import org.hito.history.InitiativeHistory;
-import org.hito.history.TrailNames;
+import org.hito.history.AuditNames;
 import org.hito.platform.web.Moments;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -52,12 +52,12 @@ class ProofDocumentIndex {
         }
     }
 
-    private final TrailNames names;
+    private final AuditNames names;
     private final History history;
     private final InitiativeHistory told;
     private final Moments moments;
 
-    ProofDocumentIndex(TrailNames names, History history, InitiativeHistory told, Moments moments) {
+    ProofDocumentIndex(AuditNames names, History history, InitiativeHistory told, Moments moments) {
         this.names = names;
         this.history = history;
         this.told = told;
@@ -72,7 +72,7 @@ class ProofDocumentIndex {
                 .collect(Collectors.groupingBy(it -> it.home().stream(), LinkedHashMap::new, Collectors.toList()));
         Comparator<Map.Entry<AuditStream, List<ProofDocument>>> order = Comparator.comparing(it -> place(it.getKey()));
         Map<String, String> called =
-                names.said(byStream.keySet().stream().map(AuditStream::name).toList());
+                names.streamLabels(byStream.keySet().stream().map(AuditStream::name).toList());
         Comparator<Object> byName = Collator.getInstance(language);
         return byStream.entrySet().stream()
                 .sorted(order.thenComparing(it -> name(called, it.getKey()), byName))
@@ -147,7 +147,7 @@ class ProofDocumentIndex {
     private Map<History.EntryRef, String> from(Set<History.EntryRef> places) {
         return places.isEmpty()
                 ? Map.of()
-                : told.told(List.copyOf(history.at(places).values())).stream()
+                : told.describe(List.copyOf(history.at(places).values())).stream()
                         .collect(Collectors.toMap(
                                 it -> new History.EntryRef(
                                         it.entry().stream(), it.entry().seq()),

@@ -17,10 +17,10 @@ import org.hito.audit.Difference;
 import org.hito.audit.HashedEntries;
 import org.hito.audit.HistoryEntry;
 import org.hito.council.item.ItemTitles;
-import org.hito.history.DifferenceWords;
+import org.hito.history.DifferenceFormatter;
 import org.hito.history.InitiativeHistory;
-import org.hito.history.InitiativeHistory.Told;
-import org.hito.history.TrailNames;
+import org.hito.history.InitiativeHistory.DescribedEntry;
+import org.hito.history.AuditNames;
 import org.hito.platform.web.Moments;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
@@ -37,7 +37,7 @@ class ProofHtmlWriter {
     private static final int AT_A_TIME = 500;
 
     /** @param entry the link to the audit entry that differs, or null if there is none */
-    public record TamperedRecord(DifferenceWords.Line it, @Nullable String entry) {}
+    public record TamperedRecord(DifferenceFormatter.Line it, @Nullable String entry) {}
 
     /** @param since when its first entry was written */
     public record Chapter(String path, String name, String since) {}
@@ -49,8 +49,8 @@ class ProofHtmlWriter {
     private final ProofVoteFormatter votes;
     private final ProofDecisionPages decisions;
     private final ProofDocumentIndex papers;
-    private final TrailNames names;
-    private final DifferenceWords differences;
+    private final AuditNames names;
+    private final DifferenceFormatter differences;
     private final HashedEntries entries;
     private final InitiativeHistory history;
     private final TransactionTemplate transaction;
@@ -63,8 +63,8 @@ class ProofHtmlWriter {
             ProofVoteFormatter votes,
             ProofDecisionPages decisions,
             ProofDocumentIndex papers,
-            TrailNames names,
-            DifferenceWords differences,
+            AuditNames names,
+            DifferenceFormatter differences,
             HashedEntries entries,
             InitiativeHistory history,
             TransactionTemplate transaction) {
@@ -185,14 +185,14 @@ class ProofHtmlWriter {
     }
 
     private void writeEntries(List<HistoryEntry> some, OutputStream page) {
-        for (Told told : history.told(some)) {
+        for (DescribedEntry describedEntry : history.describe(some)) {
             write(
                     page,
                     "<li id=\"%1$d\" value=\"%1$d\"><span>%2$s</span> %3$s</li>\n"
                             .formatted(
-                                    told.entry().seq(),
-                                    moments.moment(told.entry().at()),
-                                    escaped(told.sentence())));
+                                    describedEntry.entry().seq(),
+                                    moments.moment(describedEntry.entry().at()),
+                                    escaped(describedEntry.sentence())));
         }
         some.clear();
     }

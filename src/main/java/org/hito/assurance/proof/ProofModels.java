@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.hito.audit.AuditStream;
 import org.hito.creation.dossier.FrozenDossiers;
 import org.hito.creation.dossier.Submission;
-import org.hito.history.ValueWords;
+import org.hito.history.AuditValueFormatter;
 import org.hito.workflow.engine.DeployedSources;
 import org.hito.workflow.engine.ModelsUsed;
 import org.jspecify.annotations.Nullable;
@@ -26,14 +26,14 @@ class ProofModels {
     private final DeployedSources sources;
     private final ModelsUsed used;
     private final FrozenDossiers dossiers;
-    private final ValueWords words;
+    private final AuditValueFormatter words;
     private final MessageSource messages;
 
     ProofModels(
             DeployedSources sources,
             ModelsUsed used,
             FrozenDossiers dossiers,
-            ValueWords words,
+            AuditValueFormatter words,
             MessageSource messages) {
         this.sources = sources;
         this.used = used;

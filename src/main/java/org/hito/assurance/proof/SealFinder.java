@@ -14,7 +14,7 @@ import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.HistoryEntry;
 import org.hito.creation.dossier.Submission;
-import org.hito.history.TrailNames;
+import org.hito.history.AuditNames;
 import org.hito.platform.Ids;
 import org.jspecify.annotations.Nullable;
 
@@ -119,14 +119,14 @@ final class SealFinder {
     }
 
     private void attached(HistoryEntry entry, UUID project) {
-        TrailNames.ids(String.valueOf(entry.data()))
+        AuditNames.ids(String.valueOf(entry.data()))
                 .filter(it -> files.containsKey(it.toString()))
                 .forEach(it -> projects.putIfAbsent(it.toString(), project));
     }
 
     private void used(AuditStream stream, HistoryEntry entry) {
         if (!files.isEmpty()) {
-            TrailNames.ids(String.valueOf(entry.data()))
+            AuditNames.ids(String.valueOf(entry.data()))
                     .map(UUID::toString)
                     .filter(files::containsKey)
                     .forEach(it -> uses.putIfAbsent(it, new AuditValueLocation(stream, entry.seq(), "data")));

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 import org.hito.audit.HistorySearch;
 import org.hito.audit.HistorySearch.Term;
 import org.hito.history.InitiativeHistory;
-import org.hito.history.InitiativeHistory.Told;
-import org.hito.history.TrailDesk;
+import org.hito.history.InitiativeHistory.DescribedEntry;
+import org.hito.history.AuditLogBrowser;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.PageLimit;
@@ -126,7 +126,7 @@ public class AuditSearch {
         }
     }
 
-    private final TrailDesk desk;
+    private final AuditLogBrowser desk;
     private final HistorySearch search;
     private final InitiativeHistory sentences;
     private final AuditSearchTermResolver words;
@@ -135,7 +135,7 @@ public class AuditSearch {
     private final AllTexts texts;
 
     AuditSearch(
-            TrailDesk desk,
+            AuditLogBrowser desk,
             HistorySearch search,
             InitiativeHistory sentences,
             AuditSearchTermResolver words,
@@ -165,13 +165,13 @@ public class AuditSearch {
     }
 
     /** Newest first. A hash finds its own entry, the entries whose evidence file has that hash, and those that mention it. */
-    public PageOf<Told> page(Criteria criteria, @Nullable String after, int limit) {
+    public PageOf<DescribedEntry> page(Criteria criteria, @Nullable String after, int limit) {
         return pages(criteria, limit).apply(after);
     }
 
     /** Returns a function from a cursor to its page, for reading several pages. The search terms are resolved only once. */
-    public Function<@Nullable String, PageOf<Told>> pages(Criteria criteria, int limit) {
-        desk.mustAudit();
+    public Function<@Nullable String, PageOf<DescribedEntry>> pages(Criteria criteria, int limit) {
+        desk.requireAuditor();
         if (criteria.kind() != null && !kinds().contains(criteria.kind())) {
             throw new BadInput("problem.bad-choice", "kind", String.join(", ", kinds()));
         }
@@ -183,7 +183,7 @@ public class AuditSearch {
         List<Term> found = parts.stream().map(this::word).toList();
         HistorySearch.Criteria sought = sought(criteria, found);
         return after -> {
-            PageOf<Told> page = search.page(sought, after, limit).with(sentences::told);
+            PageOf<DescribedEntry> page = search.page(sought, after, limit).with(sentences::describe);
             return after == null && page.items().isEmpty() && parts.size() > 1
                     ? searchDescriptions(sought(criteria, List.of(words.likeliest(found))), parts, limit)
                     : page;
@@ -230,7 +230,7 @@ public class AuditSearch {
         return new HistorySearch.Criteria(
                 Stream.concat(found.stream(), about.stream()).toList(),
                 thing != null && about.isEmpty() ? matters.all(thing) : null,
-                desk.who(criteria.person()),
+                desk.findPeople(criteria.person()),
                 kinds(criteria.kind()),
                 excludedEvents(criteria),
                 criteria.from() == null ? null : calendar.startOf(criteria.from()),
@@ -241,11 +241,11 @@ public class AuditSearch {
      * Fallback for terms that are stored in no entry, such as a step's subject: renders the newest entries and returns those
      * whose description contains all terms.
      */
-    private PageOf<Told> searchDescriptions(HistorySearch.Criteria sought, List<TypedText.Part> parts, int limit) {
-        List<Told> found = new ArrayList<>();
+    private PageOf<DescribedEntry> searchDescriptions(HistorySearch.Criteria sought, List<TypedText.Part> parts, int limit) {
+        List<DescribedEntry> found = new ArrayList<>();
         String next = null;
         for (int pages = 0; pages < TOLD && found.size() < limit && (pages == 0 || next != null); pages++) {
-            PageOf<Told> page = search.page(sought, next, PageLimit.MAX).with(sentences::told);
+            PageOf<DescribedEntry> page = search.page(sought, next, PageLimit.MAX).with(sentences::describe);
             page.items().stream()
                     .filter(it -> TypedText.says(it.sentence(), parts))
                     .limit(limit - found.size())

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.hito.audit.HistorySearch.Term;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
-import org.hito.history.FormWords;
+import org.hito.history.FormLabels;
 import org.hito.identity.People;
 import org.hito.identity.PeopleDirectory;
 import org.hito.initiative.InitiativeList;
@@ -55,7 +55,7 @@ class AuditSearchTermResolver {
 
     private final AllTexts texts;
     private final Models models;
-    private final FormWords forms;
+    private final FormLabels forms;
     private final PeopleDirectory people;
     private final People accounts;
     private final InitiativeList initiatives;
@@ -68,7 +68,7 @@ class AuditSearchTermResolver {
     AuditSearchTermResolver(
             AllTexts texts,
             Models models,
-            FormWords forms,
+            FormLabels forms,
             PeopleDirectory people,
             People accounts,
             InitiativeList initiatives,
@@ -140,7 +140,7 @@ class AuditSearchTermResolver {
                                                 Stream.of(
                                                                 constants(keys),
                                                                 steps(word, locale),
-                                                                forms.called(word).stream()
+                                                                forms.idsMatching(word).stream()
                                                                         .map(AuditSearchTermResolver::escaped))
                                                         .flatMap(it -> it)
                                                         .map(it -> "%\"" + it + "\"%"),

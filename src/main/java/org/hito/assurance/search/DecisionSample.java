@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.council.decision.Decision;
 import org.hito.council.decision.DecisionRegister;
-import org.hito.history.TrailDesk;
+import org.hito.history.AuditLogBrowser;
 import org.hito.platform.BadInput;
 import org.hito.platform.Sha256;
 import org.springframework.stereotype.Component;
@@ -30,17 +30,17 @@ public class DecisionSample {
     /** @param among the total number of decisions in the period */
     public record Sample(List<Decision> decisions, int among) {}
 
-    private final TrailDesk desk;
+    private final AuditLogBrowser desk;
     private final DecisionRegister register;
 
-    DecisionSample(TrailDesk desk, DecisionRegister register) {
+    DecisionSample(AuditLogBrowser desk, DecisionRegister register) {
         this.desk = desk;
         this.register = register;
     }
 
     /** Throws unless the user is an auditor and the size is valid. */
     public void mayDraw(Criteria criteria) {
-        desk.mustAudit();
+        desk.requireAuditor();
         if (criteria.size < 1 || criteria.size > MOST) {
             throw new BadInput("problem.bad-limit", MOST);
         }

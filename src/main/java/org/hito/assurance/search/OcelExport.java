@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 import org.hito.audit.AuditStream;
 import org.hito.audit.HistoryEntry;
 import org.hito.history.InitiativeHistory;
-import org.hito.history.TrailDesk;
-import org.hito.history.TrailNames;
+import org.hito.history.AuditLogBrowser;
+import org.hito.history.AuditNames;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
@@ -74,18 +74,18 @@ public class OcelExport {
     /** @param since the time of the object's first event */
     private record LogObject(String type, String id, Instant since) {}
 
-    private final TrailDesk desk;
+    private final AuditLogBrowser desk;
     private final EntriesInOrder inOrder;
     private final InitiativeHistory history;
-    private final TrailNames names;
+    private final AuditNames names;
     private final CommunityCalendar calendar;
     private final JsonMapper json;
 
     OcelExport(
-            TrailDesk desk,
+            AuditLogBrowser desk,
             EntriesInOrder inOrder,
             InitiativeHistory history,
-            TrailNames names,
+            AuditNames names,
             CommunityCalendar calendar,
             JsonMapper json) {
         this.desk = desk;
@@ -137,7 +137,7 @@ public class OcelExport {
         if (query.initiative != null) {
             return history.readable(query.initiative);
         }
-        desk.mustAudit();
+        desk.requireAuditor();
         return UnaryOperator.identity();
     }
 

@@ -11,7 +11,7 @@ import org.hito.finance.ledger.Spending;
 import org.hito.finance.ledger.Spendings;
 import org.hito.history.LiveDiagram;
 import org.hito.history.ProjectHistory;
-import org.hito.history.web.FoldedHistory;
+import org.hito.history.web.HistoryLineGrouper;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
@@ -45,7 +45,7 @@ class ProjectPage {
     private final Commands commands;
     private final NextSteps nextSteps;
     private final ProjectHistory history;
-    private final FoldedHistory folded;
+    private final HistoryLineGrouper folded;
     private final LiveDiagram diagrams;
     private final TeamAccess team;
 
@@ -57,7 +57,7 @@ class ProjectPage {
             Commands commands,
             NextSteps nextSteps,
             ProjectHistory history,
-            FoldedHistory folded,
+            HistoryLineGrouper folded,
             LiveDiagram diagrams,
             TeamAccess team) {
         this.read = read;

@@ -6,7 +6,7 @@ import java.time.LocalDate;
 import java.time.OffsetDateTime;
 import java.util.Objects;
 import org.hito.audit.AuditStream;
-import org.hito.history.TrailDesk;
+import org.hito.history.AuditLogBrowser;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
@@ -29,10 +29,10 @@ class AuditApi {
     /** @param hash the hash of the last entry */
     record StreamJson(String stream, String name, long entries, String hash, @Nullable OffsetDateTime lastAt) {}
 
-    private final TrailDesk desk;
+    private final AuditLogBrowser desk;
     private final CommunityCalendar calendar;
 
-    AuditApi(TrailDesk desk, CommunityCalendar calendar) {
+    AuditApi(AuditLogBrowser desk, CommunityCalendar calendar) {
         this.desk = desk;
         this.calendar = calendar;
     }
@@ -42,7 +42,7 @@ class AuditApi {
             summary = "List the entries of an audit stream, newest first",
             description =
                     "The default is the system stream: sign-ins, denied requests and reads. `from` and `until` are inclusive dates.")
-    PageOf<EntryJson> entries(
+    PageOf<AuditEntryJson> entries(
             @RequestParam(defaultValue = "system") String stream,
             @RequestParam(required = false) @Nullable String kind,
             @RequestParam(required = false) @Nullable String person,
@@ -51,7 +51,7 @@ class AuditApi {
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {
         return desk.entries(
-                        new TrailDesk.Filter(
+                        new AuditLogBrowser.Filter(
                                 new AuditStream(stream),
                                 kind,
                                 person,
@@ -59,7 +59,7 @@ class AuditApi {
                                 begin(until == null ? null : until.plusDays(1))),
                         after,
                         PageLimit.of(limit))
-                .map(it -> EntryJson.of(it, calendar));
+                .map(it -> AuditEntryJson.of(it, calendar));
     }
 
     @GetMapping("/streams")
@@ -80,8 +80,8 @@ class AuditApi {
 
     @GetMapping("/streams/{stream}/entries/{seq}")
     @Operation(summary = "Read an entry of an audit stream")
-    EntryJson entry(@PathVariable String stream, @PathVariable String seq) {
-        return EntryJson.of(desk.entry(new AuditStream(stream), seq), calendar);
+    AuditEntryJson entry(@PathVariable String stream, @PathVariable String seq) {
+        return AuditEntryJson.of(desk.entry(new AuditStream(stream), seq), calendar);
     }
 
     private @Nullable Instant begin(@Nullable LocalDate day) {

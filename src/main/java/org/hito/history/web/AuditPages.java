@@ -6,8 +6,8 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.Checkpoints;
 import org.hito.audit.History;
 import org.hito.council.body.Body;
-import org.hito.history.TrailDesk;
-import org.hito.history.TrailNames;
+import org.hito.history.AuditLogBrowser;
+import org.hito.history.AuditNames;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
@@ -36,17 +36,17 @@ public class AuditPages {
     private static final String INITIATIVE = "initiative:";
     private static final String BODY = "body:";
 
-    private final TrailDesk desk;
-    private final TrailNames names;
-    private final EntryPages pages;
+    private final AuditLogBrowser desk;
+    private final AuditNames names;
+    private final AuditEntryPages pages;
     private final Checkpoints checkpoints;
     private final CommunityCalendar calendar;
     private final MessageSource messages;
 
     AuditPages(
-            TrailDesk desk,
-            TrailNames names,
-            EntryPages pages,
+            AuditLogBrowser desk,
+            AuditNames names,
+            AuditEntryPages pages,
             Checkpoints checkpoints,
             CommunityCalendar calendar,
             MessageSource messages) {
@@ -64,7 +64,7 @@ public class AuditPages {
         return "history/audit";
     }
 
-    private Line line(TrailDesk.Line it) {
+    private Line line(AuditLogBrowser.Line it) {
         String stream = it.head().stream();
         String kind = text("portfolio.audit.about." + stream.replaceFirst(":.*", ""));
         String name = it.name().equals(stream) ? text("portfolio.audit.stream." + stream) : it.name();
@@ -109,7 +109,7 @@ public class AuditPages {
             @Nullable String after,
             Model model) {
         var page = desk.entries(
-                new TrailDesk.Filter(stream, kind, person, from == null ? null : calendar.startOf(from), null),
+                new AuditLogBrowser.Filter(stream, kind, person, from == null ? null : calendar.startOf(from), null),
                 after,
                 PageLimit.DEFAULT);
         model.addAttribute("from", from);

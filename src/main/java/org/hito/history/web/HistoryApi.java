@@ -4,7 +4,7 @@ import io.swagger.v3.oas.annotations.Operation;
 import java.time.LocalDate;
 import org.hito.history.InitiativeHistory;
 import org.hito.history.InitiativeHistory.Filter;
-import org.hito.history.TrailDesk;
+import org.hito.history.AuditLogBrowser;
 import org.hito.initiative.Phase;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
@@ -24,10 +24,10 @@ import org.springframework.web.bind.annotation.RestController;
 class HistoryApi {
 
     private final InitiativeHistory history;
-    private final TrailDesk desk;
+    private final AuditLogBrowser desk;
     private final CommunityCalendar calendar;
 
-    HistoryApi(InitiativeHistory history, TrailDesk desk, CommunityCalendar calendar) {
+    HistoryApi(InitiativeHistory history, AuditLogBrowser desk, CommunityCalendar calendar) {
         this.history = history;
         this.desk = desk;
         this.calendar = calendar;
@@ -37,7 +37,7 @@ class HistoryApi {
     @Operation(
             summary = "List the history of an initiative, oldest first",
             description = "Filter by person (username or name), kind of event, phase or start date.")
-    PageOf<EntryJson> history(
+    PageOf<AuditEntryJson> history(
             @PathVariable String id,
             @RequestParam(required = false) @Nullable String person,
             @RequestParam(required = false) @Nullable String kind,
@@ -49,15 +49,15 @@ class HistoryApi {
         return history.page(
                         Ids.ofInitiative(id),
                         new Filter(
-                                desk.who(person), only, phase, since == null ? null : calendar.startOf(since), false),
+                                desk.findPeople(person), only, phase, since == null ? null : calendar.startOf(since), false),
                         after,
                         PageLimit.of(limit))
-                .map(it -> EntryJson.of(it, calendar));
+                .map(it -> AuditEntryJson.of(it, calendar));
     }
 
     @GetMapping("/{seq}")
     @Operation(summary = "Read an entry of an initiative's history")
-    EntryJson entry(@PathVariable String id, @PathVariable String seq) {
-        return EntryJson.of(history.entry(Ids.ofInitiative(id), seq), calendar);
+    AuditEntryJson entry(@PathVariable String id, @PathVariable String seq) {
+        return AuditEntryJson.of(history.entry(Ids.ofInitiative(id), seq), calendar);
     }
 }

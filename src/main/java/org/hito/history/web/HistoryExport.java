@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.hito.audit.AuditReadFilter;
-import org.hito.history.EntryFacts;
+import org.hito.history.AuditExportColumns;
 import org.hito.history.InitiativeHistory;
-import org.hito.history.InitiativeHistory.Told;
+import org.hito.history.InitiativeHistory.DescribedEntry;
 import org.hito.initiative.InitiativeFrame;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.platform.CommunityCalendar;
@@ -38,8 +38,8 @@ class HistoryExport {
 
     private final InitiativeFrames frames;
     private final InitiativeHistory history;
-    private final EntryFacts facts;
-    private final EntriesAsJson entries;
+    private final AuditExportColumns facts;
+    private final AuditEntryJsonWriter entries;
     private final AuditReadFilter reading;
     private final JsonMapper json;
     private final CommunityCalendar calendar;
@@ -47,8 +47,8 @@ class HistoryExport {
     HistoryExport(
             InitiativeFrames frames,
             InitiativeHistory history,
-            EntryFacts facts,
-            EntriesAsJson entries,
+            AuditExportColumns facts,
+            AuditEntryJsonWriter entries,
             AuditReadFilter reading,
             JsonMapper json,
             CommunityCalendar calendar) {
@@ -63,7 +63,7 @@ class HistoryExport {
 
     @GetMapping("/initiatives/{id}/history.csv")
     @ExpensiveExport
-    void csv(@PathVariable String id, AskedHistory asked, HttpServletResponse response) throws IOException {
+    void csv(@PathVariable String id, InitiativeHistoryQuery asked, HttpServletResponse response) throws IOException {
         InitiativeFrame frame = begin(id, asked, "csv", "text/csv", response);
         PrintWriter out = response.getWriter();
         out.write('\ufeff');
@@ -72,11 +72,11 @@ class HistoryExport {
         each(frame, asked, page -> lines(page, out));
     }
 
-    private void lines(List<Told> page, PrintWriter out) {
+    private void lines(List<DescribedEntry> page, PrintWriter out) {
         List<List<@Nullable Object>> told =
-                facts.of(page.stream().map(Told::entry).toList());
+                facts.of(page.stream().map(DescribedEntry::entry).toList());
         for (int n = 0; n < page.size(); n++) {
-            EntryJson entry = EntryJson.of(page.get(n), calendar);
+            AuditEntryJson entry = AuditEntryJson.of(page.get(n), calendar);
             List<@Nullable Object> cells = new ArrayList<>();
             cells.add(entry.seq());
             cells.add(entry.at());
@@ -94,13 +94,13 @@ class HistoryExport {
 
     @GetMapping("/initiatives/{id}/history.json")
     @ExpensiveExport
-    void json(@PathVariable String id, AskedHistory asked, HttpServletResponse response) throws IOException {
+    void json(@PathVariable String id, InitiativeHistoryQuery asked, HttpServletResponse response) throws IOException {
         InitiativeFrame frame = begin(id, asked, "json", "application/json", response);
         entries.write(PageOf.all(next -> page(frame, asked, next)), response.getWriter());
     }
 
     private InitiativeFrame begin(
-            String id, AskedHistory asked, String format, String type, HttpServletResponse response) {
+            String id, InitiativeHistoryQuery asked, String format, String type, HttpServletResponse response) {
         InitiativeFrame frame = frames.of(Ids.ofInitiative(id));
         reading.exported(frame.path() + "/history" + asked.query(), format);
         response.setContentType(type);
@@ -109,16 +109,16 @@ class HistoryExport {
         return frame;
     }
 
-    private void each(InitiativeFrame frame, AskedHistory asked, Consumer<List<Told>> write) {
+    private void each(InitiativeFrame frame, InitiativeHistoryQuery asked, Consumer<List<DescribedEntry>> write) {
         String next = null;
         do {
-            PageOf<Told> page = page(frame, asked, next);
+            PageOf<DescribedEntry> page = page(frame, asked, next);
             write.accept(page.items());
             next = page.next();
         } while (next != null);
     }
 
-    private PageOf<Told> page(InitiativeFrame frame, AskedHistory asked, @Nullable String next) {
+    private PageOf<DescribedEntry> page(InitiativeFrame frame, InitiativeHistoryQuery asked, @Nullable String next) {
         return history.page(frame.id(), asked.filter(calendar, false), next, PageLimit.MAX);
     }
 }

@@ -3,7 +3,7 @@ package org.hito.history.web;
 import java.time.Instant;
 import java.util.List;
 import org.hito.audit.HistoryEntry;
-import org.hito.history.InitiativeHistory.Told;
+import org.hito.history.InitiativeHistory.DescribedEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,11 +26,11 @@ public record HistoryLine(
     /** An entry that is combined into this line. */
     public record Other(long seq, String path) {}
 
-    public static HistoryLine of(Told told, @Nullable String path) {
-        HistoryEntry entry = told.entry();
-        String who = told.who() == null ? null : told.who().displayName();
+    public static HistoryLine of(DescribedEntry describedEntry, @Nullable String path) {
+        HistoryEntry entry = describedEntry.entry();
+        String who = describedEntry.who() == null ? null : describedEntry.who().displayName();
         return new HistoryLine(
-                entry, icon(entry.event()), tone(entry.event()), told.sentence(), who, entry.at(), path, List.of());
+                entry, icon(entry.event()), tone(entry.event()), describedEntry.sentence(), who, entry.at(), path, List.of());
     }
 
     HistoryLine with(String sentence, List<Other> more) {

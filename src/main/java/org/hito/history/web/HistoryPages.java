@@ -29,17 +29,17 @@ class HistoryPages {
 
     private final InitiativeFrames frames;
     private final InitiativeHistory history;
-    private final EntryPages pages;
+    private final AuditEntryPages pages;
     private final Checkpoints checkpoints;
-    private final FoldedHistory folded;
+    private final HistoryLineGrouper folded;
     private final CommunityCalendar calendar;
 
     HistoryPages(
             InitiativeFrames frames,
             InitiativeHistory history,
-            EntryPages pages,
+            AuditEntryPages pages,
             Checkpoints checkpoints,
-            FoldedHistory folded,
+            HistoryLineGrouper folded,
             CommunityCalendar calendar) {
         this.frames = frames;
         this.history = history;
@@ -52,7 +52,7 @@ class HistoryPages {
     @GetMapping
     String history(
             @PathVariable String id,
-            AskedHistory asked,
+            InitiativeHistoryQuery asked,
             @RequestParam(required = false) @Nullable String after,
             Model model) {
         InitiativeFrame frame = frames.of(Ids.ofInitiative(id));

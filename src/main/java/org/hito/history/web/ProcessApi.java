@@ -62,7 +62,7 @@ class ProcessApi {
         return tree(diagrams.of(projects.visible(Ids.of(id, "problem.project-not-found"))));
     }
 
-    private ProcessJson tree(LiveDiagram.Life life) {
-        return ProcessJson.of(diagrams.root(life));
+    private ProcessJson tree(LiveDiagram.Lifecycle lifecycle) {
+        return ProcessJson.of(diagrams.root(lifecycle));
     }
 }

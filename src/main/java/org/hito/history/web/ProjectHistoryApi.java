@@ -26,11 +26,11 @@ class ProjectHistoryApi {
 
     @GetMapping("/api/projects/{id}/history")
     @Operation(summary = "List the history of a project")
-    PageOf<EntryJson> history(
+    PageOf<AuditEntryJson> history(
             @PathVariable String id,
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {
         return history.page(Ids.of(id, "problem.project-not-found"), false, after, PageLimit.of(limit))
-                .map(it -> EntryJson.of(it, calendar));
+                .map(it -> AuditEntryJson.of(it, calendar));
     }
 }

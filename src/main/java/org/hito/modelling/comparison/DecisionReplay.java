@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import org.hito.audit.AuditStream;
 import org.hito.audit.HistoryEntry;
 import org.hito.history.InitiativeHistory;
-import org.hito.history.InitiativeHistory.Told;
+import org.hito.history.InitiativeHistory.DescribedEntry;
 import org.hito.initiative.Initiatives;
 import org.hito.modelling.comparison.RecordedEvaluations.Recorded;
 import org.hito.modelling.comparison.TableImpact.ReplayedCase;
@@ -90,8 +90,8 @@ public class DecisionReplay {
                 .filter(Replay::differs)
                 .map(it -> it.recorded.entry())
                 .toList());
-        Map<HistoryEntry, Told> sentences =
-                history.told(readable).stream().collect(Collectors.toMap(Told::entry, it -> it));
+        Map<HistoryEntry, DescribedEntry> sentences =
+                history.describe(readable).stream().collect(Collectors.toMap(DescribedEntry::entry, it -> it));
         Map<UUID, String> names = initiatives.names(
                 readable.stream().map(DecisionReplay::initiative).toList());
         return replays.entrySet().stream()
@@ -117,13 +117,13 @@ public class DecisionReplay {
             String file,
             FileSet proposed,
             List<Replay> replays,
-            Map<HistoryEntry, Told> readable,
+            Map<HistoryEntry, DescribedEntry> readable,
             Map<UUID, String> names) {
         TableOutline table = new TableOutline(ModelFiles.id(file), proposed.content(file), proposed.wording());
         List<Replay> different = replays.stream().filter(Replay::differs).toList();
         List<ReplayedCase> cases = new ArrayList<>();
         for (Replay replay : different) {
-            Told entry = readable.get(replay.recorded.entry());
+            DescribedEntry entry = readable.get(replay.recorded.entry());
             if (entry != null && cases.size() < MAX_SHOWN) {
                 cases.add(new ReplayedCase(
                         names.getOrDefault(initiative(entry.entry()), ""),

@@ -13,9 +13,9 @@ import org.hito.assurance.analysis.RedFlags;
 import org.hito.assurance.analysis.RedFlags.Firm;
 import org.hito.assurance.analysis.RedFlags.FlaggedEntry;
 import org.hito.audit.AuditReadFilter;
-import org.hito.history.InitiativeHistory.Told;
-import org.hito.history.TrailNames;
-import org.hito.history.web.EntryJson;
+import org.hito.history.InitiativeHistory.DescribedEntry;
+import org.hito.history.AuditNames;
+import org.hito.history.web.AuditEntryJson;
 import org.hito.history.web.HistoryLine;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.PageLimit;
@@ -71,10 +71,10 @@ class RedFlagPages {
      * @param firm the firm that is on both sides, or null for other kinds of red flag
      */
     @Schema(name = "Clue")
-    record RedFlagJson(EntryJson entry, @Nullable EntryJson before, @Nullable String day, @Nullable Firm firm) {}
+    record RedFlagJson(AuditEntryJson entry, @Nullable AuditEntryJson before, @Nullable String day, @Nullable Firm firm) {}
 
     private final RedFlags redFlags;
-    private final TrailNames names;
+    private final AuditNames names;
     private final AuditedCsvDownload sheets;
     private final AuditReadFilter reading;
     private final CommunityCalendar calendar;
@@ -82,7 +82,7 @@ class RedFlagPages {
 
     RedFlagPages(
             RedFlags redFlags,
-            TrailNames names,
+            AuditNames names,
             AuditedCsvDownload sheets,
             AuditReadFilter reading,
             CommunityCalendar calendar,
@@ -165,8 +165,8 @@ class RedFlagPages {
 
     private RedFlagJson json(FlaggedEntry it) {
         return new RedFlagJson(
-                EntryJson.of(it.entry(), calendar),
-                it.before() == null ? null : EntryJson.of(it.before(), calendar),
+                AuditEntryJson.of(it.entry(), calendar),
+                it.before() == null ? null : AuditEntryJson.of(it.before(), calendar),
                 it.day(),
                 it.firm());
     }
@@ -179,8 +179,8 @@ class RedFlagPages {
     }
 
     private List<@Nullable Object> cells(FlaggedEntry it, @Nullable String history) {
-        Told entry = it.entry();
-        Told before = it.before();
+        DescribedEntry entry = it.entry();
+        DescribedEntry before = it.before();
         return Arrays.<@Nullable Object>asList(
                 calendar.at(entry.entry().at())
                         .toLocalDateTime()
@@ -201,7 +201,7 @@ class RedFlagPages {
     }
 
     private Map<String, String> histories(List<FlaggedEntry> found) {
-        return names.said(
+        return names.streamLabels(
                 found.stream().map(it -> it.entry().entry().stream()).distinct().toList());
     }
 
@@ -210,7 +210,7 @@ class RedFlagPages {
         return firm.registered() ? "analysis.clues.firm.registered" : "analysis.clues.firm.named";
     }
 
-    private static HistoryLine line(Told told) {
-        return HistoryLine.of(told, told.path());
+    private static HistoryLine line(DescribedEntry describedEntry) {
+        return HistoryLine.of(describedEntry, describedEntry.path());
     }
 }

@@ -16,10 +16,10 @@ import org.hito.audit.RecordAlarm;
 import org.hito.audit.RecordCheck;
 import org.hito.audit.record.KnownDifferences;
 import org.hito.audit.record.SummaryCheck;
-import org.hito.history.DifferenceWords;
-import org.hito.history.DifferenceWords.Line;
-import org.hito.history.InitiativeHistory.Told;
-import org.hito.history.TrailNames;
+import org.hito.history.DifferenceFormatter;
+import org.hito.history.DifferenceFormatter.Line;
+import org.hito.history.InitiativeHistory.DescribedEntry;
+import org.hito.history.AuditNames;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.jspecify.annotations.Nullable;
@@ -46,23 +46,23 @@ public class AuditDifferences {
 
     private static final int MOST = 10;
 
-    private final DifferenceWords words;
-    private final TrailNames trailNames;
+    private final DifferenceFormatter words;
+    private final AuditNames auditNames;
     private final RecordCheck check;
     private final SummaryCheck summaries;
     private final People people;
     private final KnownDifferences known;
 
     AuditDifferences(
-            DifferenceWords words,
-            TrailNames trailNames,
+            DifferenceFormatter words,
+            AuditNames auditNames,
             RecordCheck check,
             SummaryCheck summaries,
             People people,
             KnownDifferences known) {
         this.known = known;
         this.words = words;
-        this.trailNames = trailNames;
+        this.auditNames = auditNames;
         this.check = check;
         this.summaries = summaries;
         this.people = people;
@@ -105,20 +105,20 @@ public class AuditDifferences {
                 .limit(MOST)
                 .toList();
         boolean audits = isAuditor();
-        Map<EntryRef, Told> said = audits ? words.said(first) : Map.of();
-        Set<EntryRef> spoiled = words.spoiled(first.stream()
+        Map<EntryRef, DescribedEntry> said = audits ? words.describedEntries(first) : Map.of();
+        Set<EntryRef> spoiled = words.alteredEntries(first.stream()
                 .filter(it -> it.seq() > 0)
-                .map(DifferenceWords::place)
+                .map(DifferenceFormatter::place)
                 .toList());
-        Map<String, String> histories = trailNames.said(
+        Map<String, String> histories = auditNames.streamLabels(
                 first.stream().map(Difference::stream).distinct().toList());
         return new DifferingRecords(
                 first.stream()
                         .map(it -> new DifferingRecord(
                                 it.kind(),
                                 histories.getOrDefault(it.stream(), it.stream()),
-                                spoiled.contains(DifferenceWords.place(it)),
-                                spoiled.contains(DifferenceWords.place(it)) ? null : DifferenceWords.sentence(it, said),
+                                spoiled.contains(DifferenceFormatter.place(it)),
+                                spoiled.contains(DifferenceFormatter.place(it)) ? null : DifferenceFormatter.sentence(it, said),
                                 audits ? it.path() : null))
                         .toList(),
                 things.size() - first.size());

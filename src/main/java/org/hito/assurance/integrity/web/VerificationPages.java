@@ -7,7 +7,7 @@ import org.hito.assurance.integrity.IntegrityCheck;
 import org.hito.audit.AuditLogAlarm;
 import org.hito.audit.AuditLogVerifier.Verdict;
 import org.hito.audit.record.SearchIndexCheck;
-import org.hito.history.DifferenceWords;
+import org.hito.history.DifferenceFormatter;
 import org.hito.initiative.InitiativeFrame;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.platform.Ids;
@@ -23,10 +23,10 @@ class VerificationPages {
 
     private final IntegrityCheck check;
     private final InitiativeFrames frames;
-    private final DifferenceWords words;
+    private final DifferenceFormatter words;
     private final SearchIndexCheck search;
 
-    VerificationPages(IntegrityCheck check, InitiativeFrames frames, DifferenceWords words, SearchIndexCheck search) {
+    VerificationPages(IntegrityCheck check, InitiativeFrames frames, DifferenceFormatter words, SearchIndexCheck search) {
         this.check = check;
         this.frames = frames;
         this.words = words;

@@ -2,7 +2,7 @@ package org.hito.assurance.search.web;
 
 import io.swagger.v3.oas.annotations.Operation;
 import org.hito.assurance.search.AuditSearch;
-import org.hito.history.web.EntryJson;
+import org.hito.history.web.AuditEntryJson;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
@@ -26,10 +26,10 @@ class AuditSearchApi {
 
     @GetMapping("/api/audit/search")
     @Operation(operationId = "trailSearch_search", summary = "Search the audit log, newest first", description = "`from` and `to` are inclusive dates.")
-    PageOf<EntryJson> search(
+    PageOf<AuditEntryJson> search(
             @ParameterObject AuditSearchQuery asked,
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {
-        return search.page(asked.toCriteria(), after, PageLimit.of(limit)).map(it -> EntryJson.of(it, calendar));
+        return search.page(asked.toCriteria(), after, PageLimit.of(limit)).map(it -> AuditEntryJson.of(it, calendar));
     }
 }

@@ -13,10 +13,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.hito.assurance.search.AuditSearch;
 import org.hito.audit.AuditReadFilter;
-import org.hito.history.EntryFacts;
-import org.hito.history.InitiativeHistory.Told;
-import org.hito.history.TrailNames;
-import org.hito.history.web.EntriesAsJson;
+import org.hito.history.AuditExportColumns;
+import org.hito.history.InitiativeHistory.DescribedEntry;
+import org.hito.history.AuditNames;
+import org.hito.history.web.AuditEntryJsonWriter;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
@@ -39,21 +39,21 @@ class AuditSearchExport {
             List.of("at", "who", "username", "kind", "sentence", "history", "entry");
 
     private final AuditSearch search;
-    private final EntryFacts facts;
-    private final TrailNames names;
+    private final AuditExportColumns facts;
+    private final AuditNames names;
     private final AuditReadFilter reading;
     private final CommunityCalendar calendar;
     private final MessageSource texts;
-    private final EntriesAsJson entries;
+    private final AuditEntryJsonWriter entries;
 
     AuditSearchExport(
             AuditSearch search,
-            EntryFacts facts,
-            TrailNames names,
+            AuditExportColumns facts,
+            AuditNames names,
             AuditReadFilter reading,
             CommunityCalendar calendar,
             MessageSource texts,
-            EntriesAsJson entries) {
+            AuditEntryJsonWriter entries) {
         this.search = search;
         this.facts = facts;
         this.names = names;
@@ -66,8 +66,8 @@ class AuditSearchExport {
     @GetMapping("/audit/search.csv")
     @ExpensiveExport
     void csv(AuditSearchQuery asked, HttpServletResponse response) throws IOException {
-        Function<@Nullable String, PageOf<Told>> pages = search.pages(asked.toCriteria(), PageLimit.MAX);
-        PageOf<Told> first = pages.apply(null);
+        Function<@Nullable String, PageOf<DescribedEntry>> pages = search.pages(asked.toCriteria(), PageLimit.MAX);
+        PageOf<DescribedEntry> first = pages.apply(null);
         PrintWriter out = begin(asked, "csv", "text/csv", response);
         out.write('\ufeff');
         out.write(Csv.downloadLine(Stream.concat(
@@ -77,13 +77,13 @@ class AuditSearchExport {
         each(pages, first, page -> lines(page, out));
     }
 
-    private void lines(List<Told> page, PrintWriter out) {
+    private void lines(List<DescribedEntry> page, PrintWriter out) {
         Map<String, String> histories =
-                names.said(page.stream().map(it -> it.entry().stream()).toList());
+                names.streamLabels(page.stream().map(it -> it.entry().stream()).toList());
         List<List<@Nullable Object>> told =
-                facts.of(page.stream().map(Told::entry).toList());
+                facts.of(page.stream().map(DescribedEntry::entry).toList());
         for (int n = 0; n < page.size(); n++) {
-            Told it = page.get(n);
+            DescribedEntry it = page.get(n);
             String kind = AuditSearch.kind(it.entry().event());
             List<@Nullable Object> cells = new ArrayList<>();
             cells.add(MOMENT.format(calendar.at(it.entry().at())));
@@ -102,7 +102,7 @@ class AuditSearchExport {
     @GetMapping("/audit/search.json")
     @ExpensiveExport
     void json(AuditSearchQuery asked, HttpServletResponse response) throws IOException {
-        Stream<Told> found = PageOf.all(search.pages(asked.toCriteria(), PageLimit.MAX));
+        Stream<DescribedEntry> found = PageOf.all(search.pages(asked.toCriteria(), PageLimit.MAX));
         entries.write(found, begin(asked, "json", "application/json", response));
     }
 
@@ -117,10 +117,10 @@ class AuditSearchExport {
         return response.getWriter();
     }
 
-    private void each(Function<@Nullable String, PageOf<Told>> pages, PageOf<Told> first, Consumer<List<Told>> write) {
+    private void each(Function<@Nullable String, PageOf<DescribedEntry>> pages, PageOf<DescribedEntry> first, Consumer<List<DescribedEntry>> write) {
         write.accept(first.items());
         for (String next = first.next(); next != null; ) {
-            PageOf<Told> page = pages.apply(next);
+            PageOf<DescribedEntry> page = pages.apply(next);
             write.accept(page.items());
             next = page.next();
         }

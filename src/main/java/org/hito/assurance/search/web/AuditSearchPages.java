@@ -2,8 +2,8 @@ package org.hito.assurance.search.web;
 
 import java.util.Map;
 import org.hito.assurance.search.AuditSearch;
-import org.hito.history.InitiativeHistory.Told;
-import org.hito.history.TrailNames;
+import org.hito.history.InitiativeHistory.DescribedEntry;
+import org.hito.history.AuditNames;
 import org.hito.history.web.HistoryLine;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
@@ -25,18 +25,18 @@ class AuditSearchPages {
     record Found(HistoryLine line, String history, @Nullable Object origin) {}
 
     private final AuditSearch search;
-    private final TrailNames names;
+    private final AuditNames names;
 
-    AuditSearchPages(AuditSearch search, TrailNames names) {
+    AuditSearchPages(AuditSearch search, AuditNames names) {
         this.search = search;
         this.names = names;
     }
 
     @GetMapping("/audit/search")
     String search(AuditSearchQuery asked, @RequestParam(required = false) @Nullable String after, Model model) {
-        PageOf<Told> page = search.page(asked.toCriteria(), after, PageLimit.DEFAULT);
+        PageOf<DescribedEntry> page = search.page(asked.toCriteria(), after, PageLimit.DEFAULT);
         Map<String, String> histories =
-                names.said(page.items().stream().map(it -> it.entry().stream()).toList());
+                names.streamLabels(page.items().stream().map(it -> it.entry().stream()).toList());
         model.addAttribute("asked", asked.toCriteria());
         model.addAttribute("about", asked.about() == null ? null : names.ofThing(asked.about()));
         model.addAttribute("kinds", search.kinds());

@@ -1,0 +1,272 @@
+package org.hito.history;
+
+import java.math.BigDecimal;
+import java.text.NumberFormat;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.hito.audit.HistoryEntry;
+import org.hito.council.item.ItemTitles;
+import org.hito.platform.Ids;
+import org.hito.platform.web.Amounts;
+import org.hito.platform.web.Moments;
+import org.hito.platform.web.Phrases;
+import org.hito.workflow.engine.Models;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+
+/**
+ * Describes an audit entry in one sentence in the user's language: the message {@code trail.<event>} with the entry's data
+ * filled in.
+ */
+@Component
+public class AuditSentences {
+
+    private static final Set<String> MONEY = Set.of(
+            "amount",
+            "cashAndKind",
+            "closingEstimate",
+            "executionEstimate",
+            "formulationCost",
+            "gained",
+            "left",
+            "moved",
+            "price",
+            "received",
+            "released",
+            "screeningCost",
+            "total",
+            "writtenOff",
+            "yearly");
+    private static final Set<String> MEASURED = Set.of("value", "baseline", "was", "quantity");
+    private static final int MOST_DECIMALS = 10;
+
+    /** Smaller numbers, such as years and counts, are shown without separators. */
+    private static final int LONG = 10_000;
+
+    private static final String REFUSED = "access.refused";
+
+    /** Firms' users are logged by their unique user name, but shown by the name of their account. */
+    private static final String OF_PEOPLE = "identity.";
+
+    /** An upload's entry names the form in which the file was attached, if any. */
+    private static final String UPLOADED = "document.uploaded";
+
+    private static final String FORM = "form";
+
+    private static final String PERSON = "person";
+    private static final String OF_PAPER = "sha256";
+    private static final String OF_PAGE = "digest";
+
+    /** The keys of the hashes of submitted content: proof for auditors, but noise in an activity list. */
+    static final Set<String> FINGERPRINTS = Set.of(OF_PAPER, OF_PAGE);
+
+    /** Events that have a shorter sentence for when this field is missing or hidden from the user. */
+    private static final Map<String, String> BRIEF = Map.ofEntries(
+            Map.entry("actor.contribution-spent", "payee"),
+            Map.entry("business.commitment-kept", "was"),
+            Map.entry("business.commitment-partly-kept", "was"),
+            Map.entry("business.commitment-not-kept", "was"),
+            Map.entry("project.money-spent", "amount"),
+            Map.entry("project.spending-refused", "amount"),
+            Map.entry("project.scope-flagged", "flags"),
+            Map.entry(UPLOADED, "name"),
+            Map.entry("initiative.milestone-submitted", OF_PAPER),
+            Map.entry("initiative.operating", "since"),
+            Map.entry("project.before-council", OF_PAPER),
+            Map.entry("publication.submitted", OF_PAGE),
+            Map.entry("publication.published", OF_PAGE),
+            Map.entry("publication.withdrawn", OF_PAGE),
+            Map.entry("council.recusal-claimed", "holder"),
+            Map.entry("council.recusal-dismissed", "holder"),
+            Map.entry("council.recusal-of-director", "holder"),
+            Map.entry("council.recusal-upheld", "holder"),
+            Map.entry("council.seat-given", "holder"),
+            Map.entry("council.seat-taken", "holder"),
+            Map.entry("council.substitute-given", "substitute"),
+            Map.entry("council.substitute-taken", "substitute"),
+            Map.entry("council.session-joined", "person"),
+            Map.entry("council.session-left", "person"),
+            Map.entry("council.session-represented", "person"),
+            Map.entry("identity.sign-in-failed", "person"),
+            Map.entry("identity.sign-in-throttled", "person"));
+
+    /** The message prefix for a field's constants, if it differs from the field's key. */
+    private static final Map<String, String> TYPES = Map.ofEntries(
+            Map.entry("about", "business.asked"),
+            Map.entry("area", "NeedArea"),
+            Map.entry("chainLinks", "ChainLink"),
+            Map.entry("conditionsBy", "WaivedBy"),
+            Map.entry("consequence", "LapseConsequence"),
+            Map.entry("content", "Contentment"),
+            Map.entry("flagReasons", "reason.scope-of-direction"),
+            Map.entry("kind", "BodyKind"),
+            Map.entry("line", "ServiceLine"),
+            Map.entry("milestones", "Phase"),
+            Map.entry("mode", "AttendanceMode"),
+            Map.entry("post", "FirmPost"),
+            Map.entry("reasons", "reason.firm-eligibility"),
+            Map.entry("source", "NeedSource"),
+            Map.entry("standing", "Phase"),
+            Map.entry("standingBefore", "Phase"),
+            Map.entry("subject", "IndicatorSubject"),
+            Map.entry("thresholdOf", "ThresholdBase"));
+
+    /** Event prefixes whose subject is hidden from users who may not see the entry's project. */
+    private static final List<String> OF_PROJECTS =
+            List.of("project.", "actor.contribution-", "council.opinion", "council.consultation-", "operation.goal-");
+
+    private static final Pattern CONSTANT = Pattern.compile("[A-Z][A-Z_]+");
+    private static final Pattern FINGERPRINT = Pattern.compile("[0-9a-f]{64}");
+    private static final int SHOWN = 12;
+
+    private final Phrases phrases;
+    private final Models models;
+    private final Moments moments;
+    private final Amounts amounts;
+    private final ItemTitles titles;
+    private final RejectionTexts refusals;
+    private final FormLabels forms;
+    private final UrlDescriber paths;
+    private final MessageSource messages;
+
+    AuditSentences(
+            Phrases phrases,
+            Models models,
+            Moments moments,
+            Amounts amounts,
+            ItemTitles titles,
+            RejectionTexts refusals,
+            FormLabels forms,
+            UrlDescriber paths,
+            MessageSource messages) {
+        this.phrases = phrases;
+        this.models = models;
+        this.moments = moments;
+        this.amounts = amounts;
+        this.titles = titles;
+        this.refusals = refusals;
+        this.forms = forms;
+        this.paths = paths;
+        this.messages = messages;
+    }
+
+    /**
+     * @param actor the name of the author, or null for the system
+     * @param about the task's subject, or null if it is obvious; tasks have the same name in every project
+     * @param names of the ids in the entry
+     */
+    String of(HistoryEntry entry, @Nullable String actor, @Nullable String about, Map<UUID, String> names) {
+        Map<String, @Nullable Object> data = entry.data() == null ? Map.of() : entry.data();
+        Map<String, String> told = new HashMap<>();
+        data.forEach((key, value) -> {
+            told.put(key, named(brief(format(key, value)), names));
+            if (value instanceof Map<?, ?> change && change.get("before") != null) {
+                told.put(key + ".before", format(key, change.get("before")));
+            }
+        });
+        if (data.get("process") instanceof String process && data.get("element") instanceof String element) {
+            String step = models.label(process, element, LocaleContextHolder.getLocale());
+            told.put("name", about == null ? step : step + ": " + about);
+        }
+        if (entry.event().equals(REFUSED)) {
+            told.put("detail", refusals.describe(data));
+        }
+        if (data.get(AuditNames.PATH) instanceof String path) {
+            told.put(AuditNames.PATH, paths.describe(path, names));
+        }
+        if (entry.event().startsWith(OF_PEOPLE)
+                && !told.getOrDefault(PERSON, "").isEmpty()) {
+            told.put("name", told.get(PERSON));
+        }
+        if (entry.event().equals(UPLOADED) && told.remove(FORM) != null) {
+            forms.title(String.valueOf(data.get(FORM))).ifPresent(it -> told.put(FORM, it));
+        }
+        told.put("actor", actor == null ? text("audit.process", "") : actor);
+        return phrases.say(key(entry, data, told), told).strip();
+    }
+
+    /** Replaces an id with its name, or with nothing if it no longer has one. */
+    private static String named(String words, Map<UUID, String> names) {
+        return Ids.find(words).map(it -> names.getOrDefault(it, "")).orElse(words);
+    }
+
+    /** Shortens a hash to its start; the full value is shown with the entry's data. */
+    private static String brief(String words) {
+        return FINGERPRINT.matcher(words).matches() ? words.substring(0, SHOWN) + "…" : words;
+    }
+
+    /** Picks the message key. If data are hidden from the user, it picks a sentence without them. */
+    private static String key(HistoryEntry entry, Map<String, @Nullable Object> data, Map<String, String> told) {
+        if (data.containsKey(HistoryRedactor.WITHHELD)) {
+            return "history.withheld";
+        }
+        if (entry.event().startsWith("council.choice-") && !data.containsKey("chosen")) {
+            return "trail.council.ballot-cast.secret";
+        }
+        if (data.isEmpty() && OF_PROJECTS.stream().anyMatch(entry.event()::startsWith)) {
+            return "trail.project.unseen";
+        }
+        String needed = BRIEF.get(entry.event());
+        if (needed != null && told.getOrDefault(needed, "").isEmpty()) {
+            return "trail." + entry.event() + ".brief";
+        }
+        if (entry.event().equals(UPLOADED) && told.containsKey(FORM)) {
+            return "trail." + UPLOADED + ".in-form";
+        }
+        if (entry.event().equals("council.round-adjourned") && data.get("session") != null) {
+            return "trail.council.round-adjourned.to-session";
+        }
+        boolean secret = entry.event().startsWith("council.ballot-") && !data.containsKey("vote");
+        return "trail." + entry.event() + (secret ? ".secret" : "");
+    }
+
+    /** Formats a value for display: constants by their label, and dates and money in the usual format. */
+    public String format(String key, @Nullable Object value) {
+        if (value instanceof Map<?, ?> change && change.containsKey("after")) {
+            return format(key, change.get("after"));
+        }
+        if (value instanceof List<?> list) {
+            return list.stream().map(it -> format(key, it)).collect(Collectors.joining(", "));
+        }
+        if (value instanceof Number number && MONEY.contains(key)) {
+            return amounts.of(new BigDecimal(number.toString()));
+        }
+        if (value instanceof Number number && (MEASURED.contains(key) || isLong(number))) {
+            NumberFormat format = NumberFormat.getNumberInstance(LocaleContextHolder.getLocale());
+            format.setMaximumFractionDigits(MOST_DECIMALS);
+            return format.format(number);
+        }
+        String plain = value == null ? "" : String.valueOf(value);
+        if (key.equals("title")) {
+            return titles.say(plain);
+        }
+        // forms store some answers as text
+        if (plain.equals("true") || plain.equals("false")) {
+            return text(plain.equals("true") ? "form.yes" : "form.no", plain);
+        }
+        if (CONSTANT.matcher(plain).matches()) {
+            String type = key.substring(0, 1).toUpperCase(Locale.ROOT) + key.substring(1);
+            String otherwise = text(TYPES.getOrDefault(key, "status") + "." + plain, text("status." + plain, plain));
+            return text(type + "." + plain, otherwise);
+        }
+        return moments.said(plain);
+    }
+
+    private static boolean isLong(Number number) {
+        double size = Math.abs(number.doubleValue());
+        return size >= LONG || size != Math.rint(size);
+    }
+
+    private String text(String key, String otherwise) {
+        String found = messages.getMessage(key, null, otherwise, LocaleContextHolder.getLocale());
+        return found == null ? otherwise : found;
+    }
+}

@@ -1,0 +1,428 @@
+package org.hito.history;
+
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.hito.audit.AuditStream;
+import org.hito.audit.EraseValues;
+import org.hito.audit.History;
+import org.hito.audit.HistoryEntry;
+import org.hito.audit.record.ReadRule;
+import org.hito.audit.record.RecordTypes;
+import org.hito.council.round.RestrictedDocuments;
+import org.hito.council.round.RoundAccess;
+import org.hito.council.round.RoundList;
+import org.hito.council.round.RoundStatus;
+import org.hito.document.Documents;
+import org.hito.document.SubmittedFiles;
+import org.hito.identity.People;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.InitiativeAccess.Sight;
+import org.hito.platform.Ids;
+import org.hito.platform.NotAllowed;
+import org.hito.platform.PageLimit;
+import org.hito.project.register.ProjectAccess;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import org.springframework.util.function.SingletonSupplier;
+
+/**
+ * Redacts from an initiative's history what the user may not see, by the {@link ReadRule rule} of each event. The entry
+ * itself stays, so that the hash chain can be followed. Auditors see everything.
+ */
+@Component
+class HistoryRedactor {
+
+    /** The only key in the data of an entry whose content the reader may not see. */
+    static final String WITHHELD = "withheld";
+
+    private static final Set<String> DRAFT =
+            Set.of("data", "facts", "before", "after", "findings", "inputs", "document", "mediaType", "size");
+    private static final Set<String> FILE = Set.of("name", "document", "mediaType", "size");
+
+    /** All that a council reads in an entry about a project that was submitted to it: the stage, the totals and its conditions. */
+    private static final Set<String> STAGE_AND_TOTALS = Set.of(
+            "project",
+            "name",
+            "reference",
+            "kind",
+            "stage",
+            "gate",
+            "decision",
+            "decidedAt",
+            "decidedBy",
+            "gateRule",
+            "gateDecider",
+            "score",
+            "until",
+            "heldUntil",
+            "endedAt",
+            "sentBack",
+            "total",
+            "released",
+            "item",
+            "sha256",
+            "condition",
+            "text",
+            "keeper");
+
+    /** The keys of the answers entered in a project's task. */
+    private static final Set<String> ANSWERS = Set.of(
+            "data", "before", "after", "inputs", "flags", "flagReasons", "answers", "unmet", "grounds", "evidence");
+
+    private static final Set<String> TASK_OF_PROJECT = Set.of(
+            "data",
+            "inputs",
+            "flags",
+            "flagReasons",
+            "answers",
+            "unmet",
+            "grounds",
+            "concept",
+            "payee",
+            "amount",
+            "evidence",
+            "project");
+    private static final Set<String> OPINION = Set.of("text", "opinion", "grounds");
+    private static final Set<String> BALLOT = Set.of(
+            "vote",
+            "grounds",
+            "conditions",
+            "before",
+            "after",
+            "withdrawn",
+            "possible",
+            "marked",
+            "chosen",
+            "objection");
+
+    private static final Set<String> REPEATED = Set.of("values");
+    private static final Set<String> SECRET_VOTES = Set.of("secretVotes", "secretGrounds");
+
+    private final History history;
+    private final InitiativeAccess access;
+    private final RoundList rounds;
+    private final RoundAccess roundAccess;
+    private final ProjectAccess projects;
+    private final People people;
+    private final SubmittedFiles files;
+    private final RecordTypes types;
+    private final Documents documents;
+
+    HistoryRedactor(
+            History history,
+            InitiativeAccess access,
+            RoundList rounds,
+            RoundAccess roundAccess,
+            ProjectAccess projects,
+            People people,
+            SubmittedFiles files,
+            RecordTypes types,
+            Documents documents) {
+        this.history = history;
+        this.access = access;
+        this.rounds = rounds;
+        this.roundAccess = roundAccess;
+        this.projects = projects;
+        this.people = people;
+        this.files = files;
+        this.types = types;
+        this.documents = documents;
+    }
+
+    /**
+     * What one user may see of one initiative's history.
+     *
+     * @param submitted number of the entry up to which the work has been submitted
+     * @param closed documents that are hidden from the user
+     * @param open rounds that still accept ballots
+     * @param projects that were submitted to one of the user's bodies
+     * @param recusedFrom whether the user is recused from a matter
+     * @param submittedFiles ids of the files in submitted dossiers
+     * @param withdrawnFiles ids of the files whose names only auditors read
+     * @param rules gives the read rule of an entry
+     */
+    record Visibility(
+            Sight sight,
+            UUID reader,
+            long submitted,
+            RestrictedDocuments closed,
+            Set<String> open,
+            Set<String> projects,
+            Predicate<UUID> recusedFrom,
+            Supplier<Set<String>> submittedFiles,
+            Supplier<Set<String>> withdrawnFiles,
+            Function<HistoryEntry, ReadRule> rules) {
+
+        static Visibility ofAuditor(UUID reader) {
+            return new Visibility(
+                    Sight.AUDIT,
+                    reader,
+                    Long.MAX_VALUE,
+                    RestrictedDocuments.NONE,
+                    Set.of(),
+                    Set.of(),
+                    item -> false,
+                    Set::of,
+                    Set::of,
+                    entry -> ReadRule.AUDITORS);
+        }
+
+        HistoryEntry cut(HistoryEntry entry) {
+            Map<String, @Nullable Object> data = entry.data();
+            if (data == null || sight == Sight.AUDIT) {
+                return entry;
+            }
+            if (EraseValues.erasedIn(entry).isPresent()) {
+                // it repeats values of another entry, which this user may not see
+                return without(entry, data, REPEATED);
+            }
+            if (entry.event().equals("document.uploaded")
+                    && withdrawnFiles.get().contains(String.valueOf(data.get("document")))) {
+                return without(entry, data, FILE);
+            }
+            return switch (rules.apply(entry)) {
+                case AUDITORS, FORM -> withheld(entry);
+                case TEAM -> sight == Sight.TEAM ? entry : withheld(entry);
+                case DELIVERY -> sight == Sight.TEAM || data.get("price") == null ? entry : withheld(entry);
+                case BALLOT -> ballotIsHidden(entry, data) ? without(entry, data, BALLOT) : entry;
+                case UNLESS_RECUSED -> isRecused(data) ? withheld(entry) : withoutDrafts(entry, data);
+                case READERS -> withoutDrafts(entry, data);
+            };
+        }
+
+        private boolean ballotIsHidden(HistoryEntry entry, Map<String, @Nullable Object> data) {
+            String round = String.valueOf(data.get("round"));
+            return (open.contains(round) || closed.coverRound(round)) && !reader.equals(entry.actor());
+        }
+
+        private boolean isRecused(Map<String, @Nullable Object> data) {
+            if (sight != Sight.BODY) {
+                return false;
+            }
+            return data.containsKey("round")
+                    ? closed.coverRound(String.valueOf(data.get("round")))
+                    : Ids.find(String.valueOf(data.get("item")))
+                            .filter(recusedFrom)
+                            .isPresent();
+        }
+
+        private HistoryEntry withoutDrafts(HistoryEntry entry, Map<String, @Nullable Object> data) {
+            if (data.containsKey("secretVotes") && closed.coverRound(String.valueOf(data.get("round")))) {
+                return without(entry, data, SECRET_VOTES);
+            }
+            if (sight == Sight.BODY && ofUnknownProject(entry, data)) {
+                return without(
+                        entry, data, entry.event().startsWith("task.") ? TASK_OF_PROJECT : data.keySet(), Map.of());
+            }
+            if (sight == Sight.BODY && isWorkOnProject(entry, data)) {
+                // the council reads the submitted project on its frozen project sheet
+                return without(
+                        entry,
+                        data,
+                        entry.event().startsWith("task.") ? ANSWERS : allBut(STAGE_AND_TOTALS, data),
+                        Map.of());
+            }
+            boolean draft = sight == Sight.BODY
+                    && (entry.seq() > submitted || closed.cover(entry.at()) || isUnsubmittedFile(entry, data));
+            return draft ? without(entry, data, drafted(entry.event())) : entry;
+        }
+
+        /** The name of a file often says who paid, or who was paid. */
+        private boolean isUnsubmittedFile(HistoryEntry entry, Map<String, @Nullable Object> data) {
+            return entry.event().startsWith("document.")
+                    && !submittedFiles.get().contains(String.valueOf(data.get("document")));
+        }
+
+        private static Set<String> allBut(Set<String> shown, Map<String, @Nullable Object> data) {
+            return data.keySet().stream().filter(it -> !shown.contains(it)).collect(Collectors.toSet());
+        }
+
+        private static Set<String> drafted(String event) {
+            return event.startsWith("council.opinion") ? OPINION : event.startsWith("document.") ? FILE : DRAFT;
+        }
+
+        /**
+         * Whether the entry, from any module, is about a project that was not submitted to the user. Of a task only its
+         * existence is shown; of other entries, nothing.
+         */
+        private boolean ofUnknownProject(HistoryEntry entry, Map<String, @Nullable Object> data) {
+            return (data.get("project") != null || isWorkOnProject(entry, data))
+                    && !projects.contains(String.valueOf(data.get("project")));
+        }
+
+        private static boolean isWorkOnProject(HistoryEntry entry, Map<String, @Nullable Object> data) {
+            return entry.event().startsWith("project.")
+                    || String.valueOf(data.get("process")).startsWith("project-");
+        }
+
+        private static HistoryEntry without(
+                HistoryEntry entry, Map<String, @Nullable Object> data, Set<String> hidden) {
+            return without(entry, data, hidden, entry.evidence());
+        }
+
+        private static HistoryEntry without(
+                HistoryEntry entry,
+                Map<String, @Nullable Object> data,
+                Set<String> hidden,
+                Map<String, String> evidence) {
+            Map<String, @Nullable Object> rest = new HashMap<>(data);
+            if (!rest.keySet().removeAll(hidden)) {
+                return entry;
+            }
+            return new HistoryEntry(
+                    entry.stream(),
+                    entry.seq(),
+                    entry.at(),
+                    entry.actorKind(),
+                    entry.actor(),
+                    entry.event(),
+                    entry.reference(),
+                    evidence,
+                    rest,
+                    entry.hash());
+        }
+    }
+
+    Visibility on(Initiative initiative) {
+        Sight sight = access.sight(initiative);
+        UUID reader = people.current().id();
+        if (sight == Sight.ADVISER) {
+            throw new NotAllowed("problem.history-not-visible");
+        }
+        if (sight == Sight.AUDIT) {
+            return Visibility.ofAuditor(reader);
+        }
+        Set<String> open = rounds
+                .page(new RoundList.Filter(initiative.id(), null, RoundStatus.OPEN), null, PageLimit.DEFAULT)
+                .items()
+                .stream()
+                .map(it -> it.id().toString())
+                .collect(Collectors.toUnmodifiableSet());
+        RestrictedDocuments closed = roundAccess.restrictedDocuments(initiative.id());
+        long submitted = history.last(AuditStream.initiative(initiative.id()), "initiative.milestone-submitted");
+        Set<String> shown = sight == Sight.BODY
+                ? projects.shown().stream().map(UUID::toString).collect(Collectors.toUnmodifiableSet())
+                : Set.of();
+        return new Visibility(
+                sight,
+                reader,
+                submitted,
+                closed,
+                open,
+                shown,
+                this::isRecusedFrom,
+                submittedFiles(initiative.id()),
+                withdrawnFiles(Set.of(initiative.id())),
+                types::readRule);
+    }
+
+    /** The same for several initiatives at once, by id. */
+    Map<UUID, Visibility> on(Collection<Initiative> several) {
+        UUID reader = people.current().id();
+        Map<UUID, Sight> sights = access.sights(several);
+        if (sights.containsValue(Sight.ADVISER)) {
+            throw new NotAllowed("problem.history-not-visible");
+        }
+        if (sights.values().stream().allMatch(it -> it == Sight.AUDIT)) {
+            return several.stream().collect(Collectors.toMap(Initiative::id, it -> Visibility.ofAuditor(reader)));
+        }
+        Set<String> open = rounds.openIn(sights.keySet()).stream()
+                .map(it -> it.id().toString())
+                .collect(Collectors.toUnmodifiableSet());
+        Map<UUID, RestrictedDocuments> closed = roundAccess.restrictedDocuments(sights.keySet());
+        Map<String, Long> submitted = history.last(
+                sights.keySet().stream().map(AuditStream::initiative).toList(), "initiative.milestone-submitted");
+        Set<String> shown = sights.containsValue(Sight.BODY)
+                ? projects.shown().stream().map(UUID::toString).collect(Collectors.toUnmodifiableSet())
+                : Set.of();
+        Supplier<Set<String>> withdrawn = withdrawnFiles(sights.keySet());
+        return several.stream()
+                .map(Initiative::id)
+                .collect(Collectors.toMap(
+                        id -> id,
+                        id -> new Visibility(
+                                Objects.requireNonNull(sights.get(id)),
+                                reader,
+                                submitted.getOrDefault(
+                                        AuditStream.initiative(id).name(), 0L),
+                                closed.getOrDefault(id, RestrictedDocuments.NONE),
+                                open,
+                                shown,
+                                this::isRecusedFrom,
+                                submittedFiles(id),
+                                withdrawn,
+                                types::readRule)));
+    }
+
+    private boolean isRecusedFrom(UUID item) {
+        return !roundAccess.recusedFrom(List.of(item)).isEmpty();
+    }
+
+    /** Loaded only when a council member reads an entry about a file. */
+    private Supplier<Set<String>> submittedFiles(UUID initiative) {
+        return SingletonSupplier.of(() -> files.ids(initiative));
+    }
+
+    /** Loaded only when an entry about a file is read. */
+    private Supplier<Set<String>> withdrawnFiles(Set<UUID> initiatives) {
+        return SingletonSupplier.of(() -> documents.withdrawnIn(initiatives));
+    }
+
+    /**
+     * Redacts for a person who works on a project but is not on the team: no confidential entries, and no opinions of
+     * advisers.
+     */
+    HistoryEntry outsideTheTeam(HistoryEntry entry) {
+        Map<String, @Nullable Object> data = entry.data();
+        if (data == null) {
+            return entry;
+        }
+        if (types.readRule(entry) != ReadRule.READERS) {
+            return withheld(entry);
+        }
+        return entry.event().equals("council.opinion-given") ? Visibility.without(entry, data, OPINION) : entry;
+    }
+
+    /** Whether the user may see what was entered at that moment. Council members may once it has been submitted to them. */
+    boolean mayRead(Initiative initiative, Instant enteredAt) {
+        Sight sight = access.sight(initiative);
+        if (!sight.submittedOnly()) {
+            return true;
+        }
+        AuditStream stream = AuditStream.initiative(initiative.id());
+        return !roundAccess.restrictedDocuments(initiative.id()).cover(enteredAt)
+                && history.entry(stream, history.last(stream, "initiative.milestone-submitted"))
+                        .filter(it -> !enteredAt.isAfter(it.at()))
+                        .isPresent();
+    }
+
+    /** Returns the entry without its content. Its position, time, author, event and hash remain. */
+    private static HistoryEntry withheld(HistoryEntry entry) {
+        return new HistoryEntry(
+                entry.stream(),
+                entry.seq(),
+                entry.at(),
+                entry.actorKind(),
+                entry.actor(),
+                entry.event(),
+                entry.reference(),
+                Map.of(),
+                Map.of(WITHHELD, true),
+                entry.hash());
+    }
+
+    static List<HistoryEntry> redact(List<HistoryEntry> entries, Visibility visibility) {
+        return entries.stream().map(visibility::cut).toList();
+    }
+}

@@ -1,0 +1,103 @@
+package org.hito.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Locale;
+import java.util.Map;
+import java.util.UUID;
+import org.hito.testing.HitoTest;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
+
+/** Checks that auditors see a description of a request instead of its raw URL. */
+@HitoTest
+class UrlDescriberTest {
+
+    private static final int MANY = 300;
+
+    @Autowired
+    UrlDescriber words;
+
+    @Autowired
+    @Qualifier("requestMappingHandlerMapping")
+    RequestMappingHandlerMapping mappings;
+
+    @BeforeEach
+    void inSpanish() {
+        LocaleContextHolder.setLocale(Locale.forLanguageTag("es"));
+    }
+
+    @AfterEach
+    void asBefore() {
+        LocaleContextHolder.resetLocaleContext();
+    }
+
+    @Test
+    void aThingIsCalledByItsNameWithThePartAndTheDay() {
+        UUID id = UUID.randomUUID();
+        Map<UUID, String> names = Map.of(id, "Construcción");
+
+        assertThat(words.describe("/api/service-deliveries", names)).isEqualTo("«Servicios prestados»");
+        assertThat(words.describe("/initiatives/" + id + "/history/12?at=2026-03-01", names))
+                .isEqualTo("«Construcción», historial, como estaba el 1 mar 2026");
+        assertThat(words.describe("/api/audit/events.ocel.json?initiative=" + id, names))
+                .isEqualTo("«Construcción», registro de eventos");
+        assertThat(words.describe("/api/audit/events.ocel.json", names)).isEqualTo("«Auditoría», registro de eventos");
+        assertThat(words.describe("/rounds/7a03435e-0000-4000-8000-000000000000", names))
+                .isEqualTo("«Votaciones» 7a03435e…");
+    }
+
+    /** Whose charge it was, by a name as short as its id. */
+    @Test
+    void whatHasNoHistoryIsCalledByItsKindAndWhoseItIs() {
+        UUID id = UUID.randomUUID();
+
+        assertThat(words.describe("/charges/" + id + "/payments", Map.of(id, "Asesoría · Panadería La Espiga")))
+                .isEqualTo("«Cartera: Asesoría · Panadería La Espiga»");
+        assertThat(words.describe("/api/conditions?initiative=" + id, Map.of(id, "Construcción")))
+                .isEqualTo("«Construcción»");
+    }
+
+    /** Those that have a history, or people, are called by it; a failed step, a token, a notice and an upload have no name. */
+    @Test
+    void everyThingThatAnAddressNamesByItsIdHasAName() {
+        assertThat(mappings.getHandlerMethods().entrySet())
+                .filteredOn(it -> it.getValue().getBeanType().getName().startsWith("org.hito."))
+                .flatExtracting(it -> it.getKey().getPatternValues())
+                .map(it -> it.replaceFirst("^/api", ""))
+                .filteredOn(it -> it.matches("/[^/]+/\\{id}.*"))
+                .extracting(it -> it.split("/")[1])
+                .filteredOn(it -> !words.hasTitle(it))
+                .isSubsetOf(
+                        "actors",
+                        "attendance-imports",
+                        "bodies",
+                        "decisions",
+                        "incidents",
+                        "initiatives",
+                        "invitations",
+                        "notices",
+                        "people",
+                        "projects",
+                        "rounds",
+                        "service-accounts",
+                        "tasks",
+                        "tokens",
+                        "workbook-imports");
+    }
+
+    @Test
+    void everyAddressHasWords() {
+        assertThat(mappings.getHandlerMethods().entrySet())
+                .filteredOn(it -> it.getValue().getBeanType().getName().startsWith("org.hito."))
+                .flatExtracting(it -> it.getKey().getPatternValues())
+                .hasSizeGreaterThan(MANY)
+                .filteredOn(it -> words.describe(it, Map.of()).contains("/"))
+                .containsOnly("/error");
+    }
+}
