@@ -25,7 +25,7 @@ import org.hito.demo.DatedActions.Action;
 import org.hito.demo.DemoStory.Council;
 import org.hito.demo.DemoStory.SeatStory;
 import org.hito.demo.DemoStory.SubstituteStory;
-import org.hito.identity.community.DecideSettings;
+import org.hito.identity.community.CommunitySettingEditor;
 import org.hito.organisation.enrolment.RegionSetting;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Profile;
@@ -43,9 +43,9 @@ class DemoBodies {
     private final Bodies bodies;
     private final AddBody addBody;
     private final Commands runner;
-    private final DecideSettings settings;
+    private final CommunitySettingEditor settings;
 
-    DemoBodies(DemoActionRunner acts, Bodies bodies, AddBody addBody, Commands runner, DecideSettings settings) {
+    DemoBodies(DemoActionRunner acts, Bodies bodies, AddBody addBody, Commands runner, CommunitySettingEditor settings) {
         this.acts = acts;
         this.bodies = bodies;
         this.addBody = addBody;
@@ -71,7 +71,7 @@ class DemoBodies {
 
     private void setRegion() {
         try {
-            settings.decide(Map.of(
+            settings.change(Map.of(
                     RegionSetting.NAME,
                     new ClassPathResource("demo/region.txt").getContentAsString(StandardCharsets.UTF_8)));
         } catch (IOException e) {

@@ -37,7 +37,7 @@ import org.hito.demo.DemoStory.StoryBallot;
 import org.hito.demo.DemoStory.InitiativeStory;
 import org.hito.demo.DemoStory.Point;
 import org.hito.demo.DemoStory.SessionStory;
-import org.hito.identity.erasure.ErasablePeople.Due;
+import org.hito.identity.erasure.ErasablePeople.DueForErasure;
 import org.hito.platform.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Profile;

@@ -113,7 +113,7 @@ public class AuditLogBrowser {
         if (typed == null || typed.isBlank()) {
             return null;
         }
-        return people.findByUsername(typed.strip()).map(it -> Set.of(it.id())).orElseGet(() -> directory.meant(typed));
+        return people.findByUsername(typed.strip()).map(it -> Set.of(it.id())).orElseGet(() -> directory.findByTypedName(typed));
     }
 
     public void requireAuditor() {

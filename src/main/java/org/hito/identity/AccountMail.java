@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 public interface AccountMail {
 
     /** Whether this instance sends mail. If not, the link must be handed over manually. */
-    boolean leaves();
+    boolean enabled();
 
     /** For each of these people whose account mail was rejected by the mail server: when the latest such mail was written. */
     Map<UUID, Instant> rejected(Collection<UUID> people);

@@ -77,7 +77,7 @@ public class ChangeOwnPassword
 
     @Override
     public None execute(Session session, Change input, InputCheck check) {
-        passwords.own(
+        passwords.changeOwn(
                 Objects.requireNonNullElse(input.current, ""),
                 Objects.requireNonNullElse(input.password, ""),
                 session.id);

@@ -18,7 +18,7 @@ import org.springframework.transaction.annotation.Transactional;
 public class FirmAccounts {
 
     private final PersonRepository people;
-    private final FreeUsername usernames;
+    private final UsernameGenerator usernames;
     private final PasswordChange passwords;
     private final OpenSessions sessions;
     private final Tokens tokens;
@@ -30,7 +30,7 @@ public class FirmAccounts {
 
     FirmAccounts(
             PersonRepository people,
-            FreeUsername usernames,
+            UsernameGenerator usernames,
             PasswordChange passwords,
             OpenSessions sessions,
             Tokens tokens,
@@ -66,7 +66,7 @@ public class FirmAccounts {
     /** Creates a one-time link for setting a password. Reopens the account if it was closed. */
     @Transactional(propagation = Propagation.MANDATORY)
     public PasswordChange.Link link(UUID id) {
-        Person person = person(id).orRefuse();
+        Person person = person(id).requireEditable();
         if (!person.enabled) {
             person.enabled = true;
             people.save(person);

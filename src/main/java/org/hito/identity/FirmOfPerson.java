@@ -40,7 +40,7 @@ public class FirmOfPerson {
      * @param seated whether the person holds a seat
      */
     @Nullable
-    UUID asked(@Nullable String typed, Set<Role> roles, boolean seated, PersonRules.Check check) {
+    UUID resolve(@Nullable String typed, Set<Role> roles, boolean seated, PersonRules.Check check) {
         if (typed == null || typed.isBlank()) {
             return null;
         }

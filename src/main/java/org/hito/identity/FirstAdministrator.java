@@ -96,8 +96,8 @@ public class FirstAdministrator implements ApplicationRunner {
         if (!isOpen()) {
             throw new NotFound("problem.not-found");
         }
-        Idempotency.prepare(() -> throttle.enter("first administrator", address));
-        if (!right(claim.token.strip())) {
+        Idempotency.prepare(() -> throttle.requireAttemptAllowed("first administrator", address));
+        if (!tokenMatches(claim.token.strip())) {
             rules.check().refuse("token", "option").enforce();
         }
         Idempotency.prepare(() -> throttle.succeeded("first administrator", address));
@@ -139,7 +139,7 @@ public class FirstAdministrator implements ApplicationRunner {
         auditLog.record(PeopleRegister.given(person, Role.ADMINISTRATOR));
     }
 
-    private boolean right(String shown) {
+    private boolean tokenMatches(String shown) {
         try {
             return token.read().filter(it -> SecretToken.same(it, shown)).isPresent();
         } catch (IOException e) {

@@ -53,11 +53,11 @@ public class ForgottenPassword {
 
     /** Whether the link can be mailed. Otherwise the user must ask an administrator. */
     public boolean byMail() {
-        return mail.leaves();
+        return mail.enabled();
     }
 
     /** Returns the names of some administrators, who can create a link. */
-    public List<String> whomToAsk() {
+    public List<String> administratorNames() {
         return people.having(Role.ADMINISTRATOR).stream()
                 .limit(ASKED)
                 .map(PersonView::displayName)
@@ -70,11 +70,11 @@ public class ForgottenPassword {
      * @return completes when the mails are written; failures are only logged
      * @throws org.hito.platform.TooMany after too many attempts
      */
-    public CompletableFuture<Void> ask(String typed, String to, String address) {
+    public CompletableFuture<Void> requestLink(String typed, String to, String address) {
         String who = typed.strip().toLowerCase(Locale.ROOT);
-        Idempotency.prepare(() -> throttle.enter("forgotten password of " + who, address));
-        return mail.leaves() && !who.isEmpty()
-                ? CompletableFuture.runAsync(() -> write(who, to)).exceptionally(ForgottenPassword::told)
+        Idempotency.prepare(() -> throttle.requireAttemptAllowed("forgotten password of " + who, address));
+        return mail.enabled() && !who.isEmpty()
+                ? CompletableFuture.runAsync(() -> write(who, to)).exceptionally(ForgottenPassword::logFailure)
                 : CompletableFuture.completedFuture(null);
     }
 
@@ -103,7 +103,7 @@ public class ForgottenPassword {
     }
 
     @SuppressWarnings("NullAway") // Void has no other value
-    private static Void told(Throwable failure) {
+    private static Void logFailure(Throwable failure) {
         LOG.error("A link for a forgotten password could not be sent", failure);
         return null;
     }

@@ -21,7 +21,7 @@ public class NewCredentials {
     private static final String PROOF = NewCredentials.class.getName();
 
     private final IdentityChecks checks;
-    private final FreshPassword password;
+    private final PasswordConfirmation password;
     private final AccountMail mail;
     private final People people;
     private final CurrentActor actor;
@@ -29,7 +29,7 @@ public class NewCredentials {
 
     NewCredentials(
             IdentityChecks checks,
-            FreshPassword password,
+            PasswordConfirmation password,
             AccountMail mail,
             People people,
             CurrentActor actor,

@@ -93,9 +93,9 @@ public class PasswordChange {
     }
 
     /** @param session id of the session that stays open, or null */
-    void own(String current, String fresh, @Nullable String session) {
+    void changeOwn(String current, String fresh, @Nullable String session) {
         Person person = person(currentActor.person());
-        Idempotency.prepare(() -> throttle.enter(person.username, "own password"));
+        Idempotency.prepare(() -> throttle.requireAttemptAllowed(person.username, "own password"));
         String hash = person.passwordHash;
         if (hash == null || SignIn.tooLong(current) || !passwords.matches(current, hash)) {
             rules.check().refuse("current", "option").enforce();
@@ -165,7 +165,7 @@ public class PasswordChange {
      *
      * @param also runs in the same transaction
      */
-    public void chosen(UUID id, String fresh, Runnable also) {
+    public void changeForVerifiedPerson(UUID id, String fresh, Runnable also) {
         choose(id, fresh, null, also);
     }
 
@@ -223,6 +223,6 @@ public class PasswordChange {
     private Person person(UUID id) {
         return people.findById(id)
                 .orElseThrow(() -> new NotFound("problem.person-not-found"))
-                .orRefuse();
+                .requireEditable();
     }
 }

@@ -17,29 +17,29 @@ final class PasswordRules {
     static final int SHORTEST = 10;
     private static final int DIFFERENT_CHARACTERS = 5;
 
-    private static final Set<String> WORST = worst();
+    private static final Set<String> WORST = loadCommonPasswords();
 
     /** @param code the error code, with the message {@code identity.refused.password.<code>} */
-    record Objection(String code, Object... args) {}
+    record Violation(String code, Object... args) {}
 
     private PasswordRules() {}
 
-    static Optional<Objection> against(String password, String username) {
+    static Optional<Violation> check(String password, String username) {
         if (password.codePointCount(0, password.length()) < SHORTEST) {
-            return Optional.of(new Objection("minLength", SHORTEST));
+            return Optional.of(new Violation("minLength", SHORTEST));
         }
         if (SignIn.tooLong(password)) {
-            return Optional.of(new Objection("maxLength", SignIn.LONGEST));
+            return Optional.of(new Violation("maxLength", SignIn.LONGEST));
         }
         String plain = password.toLowerCase(Locale.ROOT);
         boolean weak = WORST.contains(plain)
                 || plain.chars().distinct().count() < DIFFERENT_CHARACTERS
                 || (!username.isBlank() && plain.contains(username.toLowerCase(Locale.ROOT)))
                 || plain.chars().anyMatch(Character::isISOControl);
-        return weak ? Optional.of(new Objection("pattern")) : Optional.empty();
+        return weak ? Optional.of(new Violation("pattern")) : Optional.empty();
     }
 
-    private static Set<String> worst() {
+    private static Set<String> loadCommonPasswords() {
         try (BufferedReader lines = new BufferedReader(new InputStreamReader(
                 Objects.requireNonNull(PasswordRules.class.getResourceAsStream("worst-passwords.txt")),
                 StandardCharsets.UTF_8))) {

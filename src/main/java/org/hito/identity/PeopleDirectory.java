@@ -131,7 +131,7 @@ public class PeopleDirectory {
     public record WithSeats(Listed person, List<SeatsOfPerson.HeldSeat> seats) {}
 
     /** Sessions and tokens are unknown for an as-of date. Past sign-ins are in the audit log. */
-    public record Detail(Listed person, List<SeatsOfPerson.HeldSeat> seats, int sessions, List<Tokens.Listed> tokens) {}
+    public record Detail(Listed person, List<SeatsOfPerson.HeldSeat> seats, int sessions, List<Tokens.TokenSummary> tokens) {}
 
     /** @param text part of a name, username or e-mail, or null */
     public PageOf<Listed> page(@Nullable String text, @Nullable Role role, @Nullable String after, int limit) {
@@ -143,7 +143,7 @@ public class PeopleDirectory {
         return source(text, role).with(rows -> {
             Map<UUID, List<SeatsOfPerson.HeldSeat>> held = new HashMap<>();
             List<UUID> ids = rows.stream().map(Listed::id).toList();
-            seats.forEach(it -> held.putAll(it.seatsThen(ids)));
+            seats.forEach(it -> held.putAll(it.seatsAsOf(ids)));
             return named(rows).stream()
                     .map(it -> new WithSeats(it, held.getOrDefault(it.id(), List.of())))
                     .toList();
@@ -175,7 +175,7 @@ public class PeopleDirectory {
      * Finds the ids of the people that a typed name refers to, ignoring accents, case and word order. Falls back to partial
      * matches if no whole words match. It reveals nothing else about them, so it needs no permission.
      */
-    public Set<UUID> meant(String typed) {
+    public Set<UUID> findByTypedName(String typed) {
         String[] words = Arrays.stream(NO_WORD.split(SearchWords.plain(typed)))
                 .filter(it -> !it.isEmpty())
                 .toArray(String[]::new);
@@ -209,17 +209,17 @@ public class PeopleDirectory {
     }
 
     /** The valid tokens of all people and service accounts, the next to expire first. */
-    public PageOf<Tokens.Listed> tokens(@Nullable String after, int limit) {
+    public PageOf<Tokens.TokenSummary> tokens(@Nullable String after, int limit) {
         requireReader();
         return tokens.page(after, limit);
     }
 
     public Detail detail(UUID id) {
         requireReader();
-        return past.there("person_access", "person", id, () -> known(id));
+        return past.there("person_access", "person", id, () -> loadDetail(id));
     }
 
-    private Detail known(UUID id) {
+    private Detail loadDetail(UUID id) {
         Optional<Listed> person = jdbc.sql(COLUMNS + "WHERE p.id = :id")
                 .param("id", id)
                 .query(PeopleDirectory::listed)
@@ -232,7 +232,7 @@ public class PeopleDirectory {
     }
 
     private List<SeatsOfPerson.HeldSeat> seatsOf(UUID person) {
-        return seats.stream().flatMap(it -> it.seatsThen(person).stream()).toList();
+        return seats.stream().flatMap(it -> it.seatsAsOf(person).stream()).toList();
     }
 
     /** Only administrators and auditors read about other accounts. */

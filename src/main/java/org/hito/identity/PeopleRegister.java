@@ -102,7 +102,7 @@ public class PeopleRegister {
                 .displayName(asked.displayName)
                 .email(email)
                 .roles(asked.roles);
-        UUID firm = firms.asked(asked.firm, asked.roles, false, check);
+        UUID firm = firms.resolve(asked.firm, asked.roles, false, check);
         if (people.findByUsername(username).isPresent()) {
             check.refuse("username", "option");
         }
@@ -130,7 +130,7 @@ public class PeopleRegister {
     public void change(UUID id, Change asked) {
         Person person = people.findById(id)
                 .orElseThrow(() -> new NotFound("problem.person-not-found"))
-                .orRefuse();
+                .requireEditable();
         change(person, asked);
     }
 
@@ -153,15 +153,15 @@ public class PeopleRegister {
             person.enabled = asked.enabled;
         }
         if (asked.firm != null) {
-            person.organisation = firms.asked(asked.firm, person.roles(), isSeated(id), check);
+            person.organisation = firms.resolve(asked.firm, person.roles(), isSeated(id), check);
         } else if (person.organisation != null && !before.containsAll(person.roles())) {
             check.refuse("firm", "hidden");
         }
         check.enforce();
         people.save(person);
-        keepAnAdministrator();
+        requireAnAdministrator();
         request.forget(id);
-        told(person, before, wasEnabled);
+        logAccessChanges(person, before, wasEnabled);
         if (addressBefore != null && !addressBefore.equalsIgnoreCase(person.email)) {
             events.publishEvent(new AddressChanged(id));
         }
@@ -218,7 +218,7 @@ public class PeopleRegister {
      * Logs the changes to roles and access. A person who loses any is signed out everywhere, so that no session keeps the
      * old role.
      */
-    private void told(Person person, Set<Role> before, boolean wasEnabled) {
+    private void logAccessChanges(Person person, Set<Role> before, boolean wasEnabled) {
         Set<Role> after = person.roles();
         for (Role role : EnumSet.allOf(Role.class)) {
             if (before.contains(role) != after.contains(role)) {
@@ -241,14 +241,14 @@ public class PeopleRegister {
         }
     }
 
-    void keepAnAdministrator() {
-        if (!administeredWithout(null)) {
+    void requireAnAdministrator() {
+        if (!hasAdministratorOtherThan(null)) {
             throw new NotAllowed("problem.last-administrator");
         }
     }
 
     /** The lock serialises two administrators who revoke each other's role at the same time. */
-    boolean administeredWithout(@Nullable UUID person) {
+    boolean hasAdministratorOtherThan(@Nullable UUID person) {
         jdbc.sql("SELECT pg_advisory_xact_lock(hashtext('identity.administrators'))")
                 .query((row, n) -> n)
                 .list();

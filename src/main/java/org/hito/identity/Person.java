@@ -92,7 +92,7 @@ class Person {
     }
 
     /** Rejects changes to an erased person, and changes to a service account by the commands for people. */
-    Person orRefuse() {
+    Person requireEditable() {
         view().human().require();
         if (view().erased()) {
             throw new StateMoved("problem.person-erased");

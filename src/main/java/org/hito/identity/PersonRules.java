@@ -72,7 +72,7 @@ public class PersonRules {
         }
 
         Check password(String field, String password, String username) {
-            PasswordRules.against(password, username)
+            PasswordRules.check(password, username)
                     .ifPresent(it -> errors.add(new InvalidData.Error(
                             field, it.code(), text("identity.refused.password." + it.code(), it.args()))));
             return this;
@@ -98,8 +98,8 @@ public class PersonRules {
             return List.copyOf(errors);
         }
 
-        FieldsRefused refused() {
-            return new FieldsRefused(errors);
+        InvalidAccountData refused() {
+            return new InvalidAccountData(errors);
         }
 
         private String text(String key, Object... args) {

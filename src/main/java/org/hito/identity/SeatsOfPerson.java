@@ -19,8 +19,8 @@ public interface SeatsOfPerson {
     List<HeldSeat> seatsOf(UUID person);
 
     /** The seats held on the as-of date, for display. */
-    List<HeldSeat> seatsThen(UUID person);
+    List<HeldSeat> seatsAsOf(UUID person);
 
     /** The same for several people. People without a seat are omitted. */
-    Map<UUID, List<HeldSeat>> seatsThen(Collection<UUID> people);
+    Map<UUID, List<HeldSeat>> seatsAsOf(Collection<UUID> people);
 }

@@ -17,7 +17,7 @@ public interface SeatsToFill {
     List<VacantSeat> vacant();
 
     /** Assigns the seat. Does nothing if it belongs to another module. */
-    void give(UUID seat, UUID person);
+    void assign(UUID seat, UUID person);
 
     /** Frees the seats of an invited person who will not join. */
     void vacate(UUID person);

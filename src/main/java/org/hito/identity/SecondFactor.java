@@ -6,7 +6,7 @@ import java.util.UUID;
 public interface SecondFactor {
 
     /** @param reachable whether the browser can present the factor on this connection: only over HTTPS or on localhost */
-    boolean askedOf(PersonView person, boolean reachable);
+    boolean requiredFor(PersonView person, boolean reachable);
 
     boolean has(UUID person);
 }

@@ -17,7 +17,7 @@ class ServiceAccountRegister {
     private final PeopleRegister register;
     private final ServiceInitiatives initiatives;
     private final PersonRules rules;
-    private final FreeUsername usernames;
+    private final UsernameGenerator usernames;
     private final DemoProfile demo;
     private final AuditLog auditLog;
     private final Clock clock;
@@ -27,7 +27,7 @@ class ServiceAccountRegister {
             PeopleRegister register,
             ServiceInitiatives initiatives,
             PersonRules rules,
-            FreeUsername usernames,
+            UsernameGenerator usernames,
             DemoProfile demo,
             AuditLog auditLog,
             Clock clock) {

@@ -29,7 +29,7 @@ public class SignIn {
     private final DemoProfile demo;
     private final PasswordEncoder passwords;
     private final SignInThrottle throttle;
-    private final SignInTrail trail;
+    private final SignInAuditWriter auditLog;
     private final PeopleQueries people;
     private final CurrentActor currentActor;
 
@@ -38,14 +38,14 @@ public class SignIn {
             DemoProfile demo,
             PasswordEncoder passwords,
             SignInThrottle throttle,
-            SignInTrail trail,
+            SignInAuditWriter auditLog,
             PeopleQueries people,
             CurrentActor currentActor) {
         this.jdbc = jdbc;
         this.demo = demo;
         this.passwords = passwords;
         this.throttle = throttle;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.people = people;
         this.currentActor = currentActor;
     }
@@ -59,10 +59,10 @@ public class SignIn {
         Optional<Credentials> known = credentials(typed);
         // Attempts by username and by mail address share one counter.
         String username = known.map(Credentials::username).orElse(typed);
-        Optional<SignInThrottle.Refusal> refusal = throttle.tryOnce(username, address);
+        Optional<SignInThrottle.Rejection> refusal = throttle.tryOnce(username, address);
         if (refusal.isPresent()) {
             if (refusal.get().first()) {
-                trail.throttled(known.map(Credentials::person).orElse(null), address);
+                auditLog.throttled(known.map(Credentials::person).orElse(null), address);
             }
             throw refusal.get().problem();
         }
@@ -71,7 +71,7 @@ public class SignIn {
         Optional<PersonView> person =
                 right ? known.flatMap(it -> people.byId(it.person)).filter(PersonView::enabled) : Optional.empty();
         if (person.isEmpty()) {
-            trail.failed(known.map(Credentials::person).orElse(null), address);
+            auditLog.failed(known.map(Credentials::person).orElse(null), address);
             return Optional.empty();
         }
         throttle.succeeded(username, address);
@@ -86,22 +86,22 @@ public class SignIn {
     }
 
     /** Writes the audit entry for a sign-in. */
-    public void began(PersonView person) {
-        currentActor.as(Actor.person(person.id()), () -> trail.signedIn(person.id()));
+    public void recordSignIn(PersonView person) {
+        currentActor.as(Actor.person(person.id()), () -> auditLog.signedIn(person.id()));
     }
 
     /** Writes the audit entry for a sign-in through an identity provider. */
-    public void began(PersonView person, String provider) {
-        currentActor.as(Actor.person(person.id()), () -> trail.signedInBy(person.id(), provider));
+    public void recordSignIn(PersonView person, String provider) {
+        currentActor.as(Actor.person(person.id()), () -> auditLog.signedInBy(person.id(), provider));
     }
 
     /** Records a failed sign-in: the identity provider's response could not be trusted. */
-    public void failedElsewhere(String address) {
-        trail.failed(null, address);
+    public void recordProviderFailure(String address) {
+        auditLog.failed(null, address);
     }
 
-    public void ended() {
-        trail.signedOut(currentActor.person());
+    public void recordSignOut() {
+        auditLog.signedOut(currentActor.person());
     }
 
     static boolean tooLong(String password) {

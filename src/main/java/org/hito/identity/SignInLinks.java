@@ -73,7 +73,7 @@ public class SignInLinks {
     }
 
     public boolean offered() {
-        return mail.leaves() && rule.allowed();
+        return mail.enabled() && rule.allowed();
     }
 
     /**
@@ -83,7 +83,7 @@ public class SignInLinks {
      */
     public void request(String typed, String browser, String to, String address) {
         String who = typed.strip().toLowerCase(Locale.ROOT);
-        throttle.enter("sign-in link of " + who, address);
+        throttle.requireAttemptAllowed("sign-in link of " + who, address);
         ForkJoinPool.commonPool().execute(() -> {
             try {
                 transaction.executeWithoutResult(status -> send(who, browser, to));

@@ -31,11 +31,11 @@ class SignInThrottle {
     }
 
     /** @param first whether this is the first rejection of the waiting period, so that a flood is logged only once */
-    record Refusal(TooMany problem, boolean first) {}
+    record Rejection(TooMany problem, boolean first) {}
 
     /** Counts the attempt, or throws if the caller must wait. */
     @Transactional
-    public void enter(String name, String address) {
+    public void requireAttemptAllowed(String name, String address) {
         tryOnce(name, address).ifPresent(it -> {
             throw it.problem;
         });
@@ -43,18 +43,18 @@ class SignInThrottle {
 
     /** Returns a rejection with the time to wait, or counts the attempt and returns empty. */
     @Transactional
-    public Optional<Refusal> tryOnce(String name, String address) {
+    public Optional<Rejection> tryOnce(String name, String address) {
         Instant now = clock.instant();
-        Tries ofAddress = locked(keyOf(address));
+        Attempts ofAddress = locked(keyOf(address));
         if (ofAddress.blockedAt(now)) {
-            return Optional.of(refusal(ofAddress, now));
+            return Optional.of(rejection(ofAddress, now));
         }
-        Tries ofName = locked(keyOf(name, address));
+        Attempts ofName = locked(keyOf(name, address));
         if (ofName.blockedAt(now)) {
-            return Optional.of(refusal(ofName, now));
+            return Optional.of(rejection(ofName, now));
         }
-        count(ofAddress, Backoff.OF_ADDRESS, now);
-        count(ofName, Backoff.OF_NAME, now);
+        count(ofAddress, SignInBackoff.OF_ADDRESS, now);
+        count(ofName, SignInBackoff.OF_NAME, now);
         jdbc.sql("DELETE FROM sign_in_tries WHERE last_at < :old")
                 .param("old", PeopleQueries.utc(now.minus(KEPT)))
                 .update();
@@ -71,7 +71,7 @@ class SignInThrottle {
                 .update();
     }
 
-    private Tries locked(byte[] key) {
+    private Attempts locked(byte[] key) {
         jdbc.sql("INSERT INTO sign_in_tries (key, tries, last_at) VALUES (:key, 0, :now) ON CONFLICT DO NOTHING")
                 .param("key", key)
                 .param("now", PeopleQueries.utc(clock.instant()))
@@ -80,7 +80,7 @@ class SignInThrottle {
                 .param("key", key)
                 .query((row, n) -> {
                     OffsetDateTime until = row.getObject("blocked_until", OffsetDateTime.class);
-                    return new Tries(
+                    return new Attempts(
                             key,
                             row.getInt("tries"),
                             row.getObject("last_at", OffsetDateTime.class).toInstant(),
@@ -90,33 +90,33 @@ class SignInThrottle {
                 .single();
     }
 
-    private void count(Tries tries, Backoff backoff, Instant now) {
-        int counted = tries.last.isBefore(now.minus(backoff.forget())) ? 1 : tries.count + 1;
-        Duration wait = backoff.after(counted);
+    private void count(Attempts attempts, SignInBackoff signInBackoff, Instant now) {
+        int counted = attempts.last.isBefore(now.minus(signInBackoff.forget())) ? 1 : attempts.count + 1;
+        Duration wait = signInBackoff.after(counted);
         jdbc.sql(
                         "UPDATE sign_in_tries SET tries = :tries, last_at = :now, blocked_until = :until, told = false WHERE key = :key")
                 .param("tries", counted)
                 .param("now", PeopleQueries.utc(now))
                 .param("until", wait.isZero() ? null : PeopleQueries.utc(now.plus(wait)))
-                .param("key", tries.key)
+                .param("key", attempts.key)
                 .update();
     }
 
-    private Refusal refusal(Tries tries, Instant now) {
-        if (!tries.told) {
+    private Rejection rejection(Attempts attempts, Instant now) {
+        if (!attempts.told) {
             jdbc.sql("UPDATE sign_in_tries SET told = true WHERE key = :key")
-                    .param("key", tries.key)
+                    .param("key", attempts.key)
                     .update();
         }
-        Duration wait = Duration.between(now, Objects.requireNonNull(tries.blockedUntil));
-        return new Refusal(new TooMany(wait, "problem.too-many"), !tries.told);
+        Duration wait = Duration.between(now, Objects.requireNonNull(attempts.blockedUntil));
+        return new Rejection(new TooMany(wait, "problem.too-many"), !attempts.told);
     }
 
     private static byte[] keyOf(String... parts) {
         return SecretToken.hash(String.join("\u0000", parts));
     }
 
-    private record Tries(byte[] key, int count, Instant last, @Nullable Instant blockedUntil, boolean told) {
+    private record Attempts(byte[] key, int count, Instant last, @Nullable Instant blockedUntil, boolean told) {
 
         boolean blockedAt(Instant now) {
             return blockedUntil != null && now.isBefore(blockedUntil);

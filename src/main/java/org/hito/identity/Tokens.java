@@ -68,11 +68,11 @@ public class Tokens {
         this.events = events;
     }
 
-    public record Made(UUID id, @Secret String token, Instant expiresAt) {}
+    public record CreatedToken(UUID id, @Secret String token, Instant expiresAt) {}
 
     /** @param topics null for every topic, and for scopes other than WORKER */
     @Schema(name = "Listed")
-    public record Listed(
+    public record TokenSummary(
             UUID id,
             @Nullable String name,
             TokenScope scope,
@@ -102,16 +102,16 @@ public class Tokens {
 
     /** Creates an unnamed WRITE token with the default lifetime. */
     @Transactional
-    public Made make(UUID person) {
+    public CreatedToken make(UUID person) {
         Instant expiresAt = clock.instant().plus(settings.tokenLifetime());
         return make(person, new TokenTerms(person, null, TokenScope.WRITE, expiresAt, null));
     }
 
     /** @param issuer the owner, or an administrator if the owner is a service account */
     @Transactional
-    public Made make(UUID issuer, TokenTerms terms) {
+    public CreatedToken make(UUID issuer, TokenTerms terms) {
         // The audit entry must have the precision of the column.
-        Made made = new Made(
+        CreatedToken createdToken = new CreatedToken(
                 UUID.randomUUID(), SecretToken.random(), terms.expiresAt().truncatedTo(ChronoUnit.MICROS));
         List<String> topics = terms.topics();
         List<String> areas = terms.areas() == null
@@ -122,26 +122,26 @@ public class Tokens {
                         INSERT INTO access_token (id, person, hash, created_at, expires_at, name, scope, topics, areas)
                         VALUES (:id, :person, :hash, :now, :expires, :name, :scope, :topics::text[], :areas::text[])
                         """)
-                .param("id", made.id)
+                .param("id", createdToken.id)
                 .param("person", terms.owner())
-                .param("hash", SecretToken.hash(made.token))
+                .param("hash", SecretToken.hash(createdToken.token))
                 .param("now", PeopleQueries.utc(clock.instant()))
-                .param("expires", PeopleQueries.utc(made.expiresAt))
+                .param("expires", PeopleQueries.utc(createdToken.expiresAt))
                 .param("name", terms.name())
                 .param("scope", terms.scope().name())
                 .param("topics", topics == null ? null : topics.toArray(String[]::new))
                 .param("areas", areas == null ? null : areas.toArray(String[]::new))
                 .update();
-        AuditEntry entry = entry(issuer.equals(terms.owner()) ? TokenRecords.MADE : TokenRecords.ISSUED, made.id)
+        AuditEntry entry = entry(issuer.equals(terms.owner()) ? TokenRecords.MADE : TokenRecords.ISSUED, createdToken.id)
                 .with("owner", terms.owner().toString())
                 .with("tokenName", terms.name())
                 .with("tokenScope", terms.scope().name())
-                .with("tokenExpiry", made.expiresAt.toString())
+                .with("tokenExpiry", createdToken.expiresAt.toString())
                 .with("tokenTopics", topics)
                 .with("tokenAreas", areas);
         return currentActor.as(Actor.person(issuer), () -> {
             auditLog.record(entry);
-            return made;
+            return createdToken;
         });
     }
 
@@ -156,19 +156,19 @@ public class Tokens {
     }
 
     /** The valid tokens of one owner, the newest first. */
-    public List<Listed> of(UUID person) {
+    public List<TokenSummary> of(UUID person) {
         return valid("AND t.person = :person ORDER BY t.created_at DESC, t.id", Map.of("person", person));
     }
 
     /** Empty if the token has expired or was revoked. */
-    public Optional<Listed> find(UUID id) {
+    public Optional<TokenSummary> find(UUID id) {
         return valid("AND t.id = :id", Map.of("id", id)).stream().findFirst();
     }
 
     /** The valid tokens of all owners, the next to expire first. */
-    PageOf<Listed> page(@Nullable String after, int limit) {
+    PageOf<TokenSummary> page(@Nullable String after, int limit) {
         Cursor cursor = Cursor.parse(after, 2);
-        List<Listed> rows = valid(
+        List<TokenSummary> rows = valid(
                 "AND (t.expires_at, t.id) > (:expiry, :id) ORDER BY t.expires_at, t.id LIMIT :limit",
                 Map.of(
                         "expiry",
@@ -185,7 +185,7 @@ public class Tokens {
      * Throw-away tokens are skipped: those that last a day at most, and unnamed ones that no program keeps using.
      */
     @Transactional(propagation = Propagation.MANDATORY)
-    public List<Listed> claimExpiring() {
+    public List<TokenSummary> claimExpiring() {
         List<UUID> ids = jdbc.sql(
                         """
                         UPDATE access_token SET warned = true
@@ -201,11 +201,11 @@ public class Tokens {
         return ids.isEmpty() ? List.of() : valid("AND t.id = ANY (:ids)", Map.of("ids", ids.toArray(UUID[]::new)));
     }
 
-    private List<Listed> valid(String rest, Map<String, ?> parameters) {
+    private List<TokenSummary> valid(String rest, Map<String, ?> parameters) {
         return jdbc.sql(VALID + rest)
                 .param("now", PeopleQueries.utc(clock.instant()))
                 .params(parameters)
-                .query(Rows.of(Listed.class))
+                .query(Rows.of(TokenSummary.class))
                 .list();
     }
 

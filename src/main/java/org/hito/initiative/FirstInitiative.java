@@ -1,6 +1,6 @@
 package org.hito.initiative;
 
-import org.hito.identity.community.FirstStep;
+import org.hito.identity.community.SetupStep;
 import org.springframework.core.annotation.Order;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -8,7 +8,7 @@ import org.springframework.stereotype.Component;
 /** The setup step in which a director registers the first initiative, so that a council has something to meet about. */
 @Component
 @Order(30)
-class FirstInitiative implements FirstStep {
+class FirstInitiative implements SetupStep {
 
     private final JdbcClient jdbc;
 

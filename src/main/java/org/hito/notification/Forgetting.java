@@ -2,33 +2,33 @@ package org.hito.notification;
 
 import java.time.Clock;
 import java.time.Instant;
-import org.hito.identity.erasure.CaseHolds;
-import org.hito.identity.erasure.Departures;
-import org.hito.identity.erasure.MailsKept;
-import org.hito.identity.erasure.StoredKind;
+import org.hito.identity.erasure.RetentionHolds;
+import org.hito.identity.erasure.CleanupLog;
+import org.hito.identity.erasure.MailRetention;
+import org.hito.identity.erasure.StorageCategory;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
 /** Deletes sent mails after their retention period. They contain names, and the audit log is the official record. */
 @Component
-class Forgetting implements MailsKept {
+class Forgetting implements MailRetention {
 
     private final OutboxTable outbox;
     private final MailTable mails;
     private final NotificationSettings settings;
-    private final CaseHolds holds;
-    private final Departures departures;
+    private final RetentionHolds holds;
+    private final CleanupLog cleanupLog;
     private final Clock clock;
 
     Forgetting(
             OutboxTable outbox,
             MailTable mails,
             NotificationSettings settings,
-            CaseHolds holds,
-            Departures departures,
+            RetentionHolds holds,
+            CleanupLog cleanupLog,
             Clock clock) {
         this.holds = holds;
-        this.departures = departures;
+        this.cleanupLog = cleanupLog;
         this.outbox = outbox;
         this.mails = mails;
         this.settings = settings;
@@ -47,7 +47,7 @@ class Forgetting implements MailsKept {
             return;
         }
         Instant before = clock.instant().minus(settings.keep());
-        departures.note(StoredKind.MAILS, mails.forget(before));
+        cleanupLog.note(StorageCategory.MAILS, mails.forget(before));
         outbox.forget(before);
     }
 }

@@ -93,13 +93,13 @@ class TokenExpiryKind implements NoticeKind {
                         .with("expiry", moments.moment(token.expiresAt())));
     }
 
-    private Set<UUID> recipients(Tokens.Listed token) {
+    private Set<UUID> recipients(Tokens.TokenSummary token) {
         return token.owner().serviceAccount()
                 ? people.having(Role.ADMINISTRATOR).stream().map(PersonView::id).collect(Collectors.toSet())
                 : Set.of(token.owner().id());
     }
 
-    private static String path(Tokens.Listed token) {
+    private static String path(Tokens.TokenSummary token) {
         return (token.owner().serviceAccount() ? token.owner().page() : "/me/tokens") + "#token-" + token.id();
     }
 }

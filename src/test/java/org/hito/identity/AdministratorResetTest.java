@@ -48,7 +48,7 @@ class AdministratorResetTest {
     Path data;
 
     @Test
-    void itRemovesThePasskeysShowsInTheAuditorsInboxAndExpiresAfterAnHour() {
+    void itRemovesThePasskeysShowsInTheAuditorsTaskListAndExpiresAfterAnHour() {
         UUID admin = scene.person("solo", "ADMINISTRATOR");
         jdbc.sql(
                         """

@@ -168,14 +168,14 @@ class FirstAdministratorIT {
     void guessingIsThrottled() {
         Claim wrong = new Claim("x".repeat(43), "guesser", "Guesser", null, PASSWORD);
         for (int i = 0; i < 5; i++) {
-            assertThatExceptionOfType(FieldsRefused.class).isThrownBy(() -> first.make(wrong, "10.1.0.3"));
+            assertThatExceptionOfType(InvalidAccountData.class).isThrownBy(() -> first.make(wrong, "10.1.0.3"));
         }
         assertThatExceptionOfType(TooMany.class).isThrownBy(() -> first.make(wrong, "10.1.0.3"));
     }
 
     @Test
     void aWeakPasswordIsRefusedAndTheTokenStays() {
-        assertThatExceptionOfType(FieldsRefused.class)
+        assertThatExceptionOfType(InvalidAccountData.class)
                 .isThrownBy(() ->
                         first.make(new Claim(claim("x").token(), "weak", "Weak", null, "password123"), "10.1.0.4"));
         assertThat(Files.exists(token.file())).isTrue();

@@ -20,19 +20,19 @@ class PasswordRulesTest {
         "la-de-mperez-2027, pattern"
     })
     void weakPasswordsAreRefused(String password, String code) {
-        assertThat(PasswordRules.against(password, "mperez"))
+        assertThat(PasswordRules.check(password, "mperez"))
                 .hasValueSatisfying(it -> assertThat(it.code()).isEqualTo(code));
     }
 
     @Test
     void whatBcryptDoesNotReadIsRefused() {
-        assertThat(PasswordRules.against("tres tristes ñandúes ".repeat(4), "ana"))
+        assertThat(PasswordRules.check("tres tristes ñandúes ".repeat(4), "ana"))
                 .hasValueSatisfying(it -> assertThat(it.code()).isEqualTo("maxLength"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"caballo correcto batería", "tinto sin azúcar", "🏔🏔🏔 páramo frío"})
     void wordsAreFine(String password) {
-        assertThat(PasswordRules.against(password, "ana")).isEmpty();
+        assertThat(PasswordRules.check(password, "ana")).isEmpty();
     }
 }

@@ -18,7 +18,7 @@ import org.hito.command.Target;
 import org.hito.creation.phase.CreationScene;
 import org.hito.identity.PeopleRegister.Change;
 import org.hito.identity.PeopleRegister.NewPerson;
-import org.hito.identity.erasure.Ground;
+import org.hito.identity.erasure.ErasureReason;
 import org.hito.organisation.register.ActorKind;
 import org.hito.testing.As;
 import org.hito.testing.Community;
@@ -115,7 +115,7 @@ class PersonRecordsTest {
     }
 
     @Test
-    void theAddressOfAnAccountFromAProviderIsCompared(@Autowired PeopleByRule byRule) {
+    void theAddressOfAnAccountFromAProviderIsCompared(@Autowired AccountProvisioning byRule) {
         String address = "provided." + mark + "@example.org";
         UUID person = scene.inTransaction(() -> community.as(admin, () -> byRule.open(mark, "Eva", address)))
                 .id();
@@ -133,7 +133,7 @@ class PersonRecordsTest {
         assertThat(differences(person)).isEmpty();
         assertThat(entriesWith(address)).isEmpty();
         assertThatThrownBy(() -> change(person, new Change(null, null, Set.of(Role.DIRECTOR), null, null)))
-                .isInstanceOf(FieldsRefused.class);
+                .isInstanceOf(InvalidAccountData.class);
 
         change(person, new Change(null, null, null, null, ""));
         mustReportForgedAddress(person, address);
@@ -149,7 +149,7 @@ class PersonRecordsTest {
 
         community.run(
                 admin,
-                () -> runner.run(ErasePerson.class, Target.of(person), new ErasePerson.Reason(Ground.REQUEST.name())));
+                () -> runner.run(ErasePerson.class, Target.of(person), new ErasePerson.Reason(ErasureReason.REQUEST.name())));
 
         assertThat(entriesWith(former)).isEmpty();
         assertThat(entriesWith(current)).isEmpty();
@@ -183,7 +183,7 @@ class PersonRecordsTest {
                 .forEach(it -> community.run(
                         admin,
                         () -> runner.run(
-                                ErasePerson.class, Target.of(it), new ErasePerson.Reason(Ground.REQUEST.name()))));
+                                ErasePerson.class, Target.of(it), new ErasePerson.Reason(ErasureReason.REQUEST.name()))));
         assertThat(people).isNotEmpty().allSatisfy(it -> assertThat(differences(it))
                 .isEmpty());
         assertThat(roles(people.get(0))).isEmpty();
@@ -210,7 +210,7 @@ class PersonRecordsTest {
         change(person, new Change(null, null, null, null, firm));
         community.run(
                 admin,
-                () -> runner.run(ErasePerson.class, Target.of(person), new ErasePerson.Reason(Ground.REQUEST.name())));
+                () -> runner.run(ErasePerson.class, Target.of(person), new ErasePerson.Reason(ErasureReason.REQUEST.name())));
         assertThat(differences(person)).isEmpty();
         assertThat(jdbc.sql(
                                 "SELECT event FROM audit_entry JOIN audit_value v USING (stream, seq) WHERE position(? IN v.data) > 0")

@@ -100,7 +100,7 @@ class InvitedPeopleTest {
             mvc.perform(post("/forgotten-password").with(csrf()).param("who", who))
                     .andExpect(redirectedUrl("/forgotten-password"));
         }
-        forgotten.ask(mail, "/", "10.1.1.1").join();
+        forgotten.requestLink(mail, "/", "10.1.1.1").join();
         String link = link(mail, "/new-password?token=");
         mvc.perform(post("/new-password")
                         .with(csrf())
@@ -111,7 +111,7 @@ class InvitedPeopleTest {
                 .andExpect(status().isUnauthorized());
 
         for (int i = 0; i < 4; i++) {
-            forgotten.ask("alguien", "/", "10.1.1.2").join();
+            forgotten.requestLink("alguien", "/", "10.1.1.2").join();
         }
         mvc.perform(get("/forgotten-password"))
                 .andExpect(content().string(not(containsString("El envío de correo no está configurado"))));

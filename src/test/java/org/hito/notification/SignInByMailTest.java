@@ -165,7 +165,7 @@ class SignInByMailTest {
     void a_password_reset_signs_in_and_returns_to_the_page() throws Exception {
         assertThat(send(get("/sign-in").param("to", "/decisions")).getContentAsString())
                 .contains("/forgotten-password?to=%2Fdecisions");
-        forgotten.ask(address(member), PAGE, member.toString()).join();
+        forgotten.requestLink(address(member), PAGE, member.toString()).join();
 
         MockHttpServletResponse signedIn =
                 send(form("/new-password", link(member)).param("password", "otra puerta abierta"));
@@ -262,7 +262,7 @@ class SignInByMailTest {
     }
 
     private Cookie resetByMail(UUID person) throws Exception {
-        forgotten.ask(address(person), PAGE, person.toString()).join();
+        forgotten.requestLink(address(person), PAGE, person.toString()).join();
         return send(form("/new-password", link(person)).param("password", PASSWORD))
                 .getCookie("SESSION");
     }

@@ -63,11 +63,11 @@ class TokenMailTest {
     @Test
     void ownersAreWarnedOnceButNotOfThrowAwayTokens() throws Exception {
         UUID owner = withAddress("PROFESSIONAL");
-        Tokens.Made named = token(owner, "Tablero", 25, 5);
-        Tokens.Made inUse = token(owner, null, 25, 5);
+        Tokens.CreatedToken named = token(owner, "Tablero", 25, 5);
+        Tokens.CreatedToken inUse = token(owner, null, 25, 5);
         tokens.holder(inUse.token());
-        Tokens.Made throwAway = token(owner, null, 25, 5);
-        Tokens.Made later = token(owner, "Anual", 25, 8);
+        Tokens.CreatedToken throwAway = token(owner, null, 25, 5);
+        Tokens.CreatedToken later = token(owner, "Anual", 25, 8);
 
         for (int run = 0; run < 2; run++) {
             expiry.warn();
@@ -126,14 +126,14 @@ class TokenMailTest {
         return person;
     }
 
-    private Tokens.Made token(UUID owner, String name, int daysOld, int daysLeft) {
+    private Tokens.CreatedToken token(UUID owner, String name, int daysOld, int daysLeft) {
         Instant expiresAt = clock.instant().plus(Duration.ofDays(daysLeft));
-        Tokens.Made made = tokens.make(owner, new TokenTerms(owner, name, TokenScope.READ, expiresAt, null));
+        Tokens.CreatedToken createdToken = tokens.make(owner, new TokenTerms(owner, name, TokenScope.READ, expiresAt, null));
         jdbc.update(
                 "UPDATE access_token SET created_at = created_at - make_interval(days => ?) WHERE id = ?",
                 daysOld,
-                made.id());
-        return made;
+                createdToken.id());
+        return createdToken;
     }
 
     private String notices(UUID person) throws Exception {

@@ -1,7 +1,7 @@
 package org.hito.admin.backup;
 
 import org.hito.audit.Restorations;
-import org.hito.identity.erasure.StandingErasures;
+import org.hito.identity.erasure.ErasureHistory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
@@ -18,9 +18,9 @@ class ErasureAfterRestore {
     private static final Logger LOG = LoggerFactory.getLogger(ErasureAfterRestore.class);
 
     private final Restorations restorations;
-    private final StandingErasures erasures;
+    private final ErasureHistory erasures;
 
-    ErasureAfterRestore(Restorations restorations, StandingErasures erasures) {
+    ErasureAfterRestore(Restorations restorations, ErasureHistory erasures) {
         this.restorations = restorations;
         this.erasures = erasures;
     }

@@ -18,7 +18,7 @@ import org.hito.audit.AuditEntry;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.identity.erasure.DataErased;
-import org.hito.identity.erasure.StandingErasures;
+import org.hito.identity.erasure.ErasureHistory;
 import org.hito.platform.NotFound;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -57,7 +57,7 @@ public class CommunityDataExport {
     }
 
     private final AtomicReference<@Nullable Prepared> prepared = new AtomicReference<>();
-    private final StandingErasures erasures;
+    private final ErasureHistory erasures;
     private final DataExportWriter write;
     private final People people;
     private final AuditLog auditLog;
@@ -71,7 +71,7 @@ public class CommunityDataExport {
 
     CommunityDataExport(
             DataExportWriter write,
-            StandingErasures erasures,
+            ErasureHistory erasures,
             People people,
             AuditLog auditLog,
             TransactionTemplate transaction,

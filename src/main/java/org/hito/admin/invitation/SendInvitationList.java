@@ -41,7 +41,7 @@ public class SendInvitationList
 
     /** @param batch the id with which the import of the whole list is annulled */
     @Schema(name = "InvitedOfList")
-    public record InvitedListEntry(String displayName, PersonInvitations.Sent sent, @JsonProperty("import") UUID batch) {}
+    public record InvitedListEntry(String displayName, PersonInvitations.IssuedInvitation sent, @JsonProperty("import") UUID batch) {}
 
     private final PeopleImporter lists;
     private final UploadStore uploads;

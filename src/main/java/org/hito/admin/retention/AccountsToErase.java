@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.audit.ErasureTerms;
-import org.hito.identity.ForgetPerson;
+import org.hito.identity.PersonEraser;
 import org.hito.identity.erasure.ErasablePeople;
-import org.hito.identity.erasure.KeptFor;
+import org.hito.identity.erasure.RetentionPeriod;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -22,10 +22,10 @@ class AccountsToErase implements ErasablePeople {
 
     static final String KIND = "person";
 
-    private final ForgetPerson people;
+    private final PersonEraser people;
     private final JdbcClient jdbc;
 
-    AccountsToErase(ForgetPerson people, JdbcClient jdbc) {
+    AccountsToErase(PersonEraser people, JdbcClient jdbc) {
         this.people = people;
         this.jdbc = jdbc;
     }
@@ -36,9 +36,9 @@ class AccountsToErase implements ErasablePeople {
     }
 
     @Override
-    public Optional<Known> find(UUID id) {
-        return people.known(id)
-                .map(it -> new Known(
+    public Optional<PersonIdentifiers> find(UUID id) {
+        return people.personalData(id)
+                .map(it -> new PersonIdentifiers(
                         it.displayName(),
                         Stream.concat(Stream.of(it.email(), it.username()), loggedAddresses(id).stream())
                                 .filter(Objects::nonNull)
@@ -70,11 +70,11 @@ class AccountsToErase implements ErasablePeople {
 
     @Override
     public void forget(UUID id, @Nullable String mark) {
-        people.forget(id, mark);
+        people.erase(id, mark);
     }
 
     @Override
-    public List<Met> search(String pattern, int most) {
+    public List<PersonMatch> search(String pattern, int most) {
         return jdbc.sql(
                         """
                         SELECT id, display_name, username FROM person_view
@@ -83,7 +83,7 @@ class AccountsToErase implements ErasablePeople {
                         """)
                 .param("words", pattern)
                 .param("most", most)
-                .query((row, n) -> new Met(
+                .query((row, n) -> new PersonMatch(
                         row.getString("display_name"),
                         row.getString("username"),
                         "/people/" + row.getString("id") + "/erasure"))
@@ -92,8 +92,8 @@ class AccountsToErase implements ErasablePeople {
 
     /** Accounts that were closed and not reopened, and whose retention period has ended. */
     @Override
-    public List<Due> due(Instant now) {
-        int years = Objects.requireNonNull(KeptFor.ACCOUNTS.years());
+    public List<DueForErasure> due(Instant now) {
+        int years = Objects.requireNonNull(RetentionPeriod.ACCOUNTS.years());
         return jdbc.sql(
                         """
                         SELECT p.id, p.display_name, max(e.at) AS since FROM person_view p
@@ -104,8 +104,8 @@ class AccountsToErase implements ErasablePeople {
                         """)
                 .param(Timestamp.from(
                         now.atOffset(ZoneOffset.UTC).minusYears(years).toInstant()))
-                .query((row, n) -> new Due(
-                        KeptFor.ACCOUNTS,
+                .query((row, n) -> new DueForErasure(
+                        RetentionPeriod.ACCOUNTS,
                         row.getString("display_name"),
                         row.getTimestamp("since").toInstant(),
                         "/people/" + row.getString("id") + "/erasure"))

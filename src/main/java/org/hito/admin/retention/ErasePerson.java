@@ -13,7 +13,7 @@ import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.identity.SeatsOfPerson;
 import org.hito.identity.erasure.Erasure;
-import org.hito.identity.erasure.Ground;
+import org.hito.identity.erasure.ErasureReason;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.jspecify.annotations.Nullable;
@@ -31,8 +31,8 @@ import org.springframework.http.HttpStatus;
 @Irreversible("confirm.erase")
 public class ErasePerson implements InputCommand<PersonView, ErasePerson.Reason, None>, SubjectLoader<PersonView> {
 
-    /** @param ground the legal basis; by default the person's own request */
-    public record Reason(@Schema(implementation = Ground.class) @Nullable String ground) {}
+    /** @param erasureReason the legal basis; by default the person's own request */
+    public record Reason(@Schema(implementation = ErasureReason.class) @Nullable String ground) {}
 
     private final PersonErasure accounts;
     private final Erasure erasure;
@@ -73,9 +73,9 @@ public class ErasePerson implements InputCommand<PersonView, ErasePerson.Reason,
 
     @Override
     public None execute(PersonView person, Reason input, InputCheck check) {
-        Ground ground = Ground.of(input.ground);
+        ErasureReason erasureReason = ErasureReason.of(input.ground);
         check.validate();
-        erasure.erase(AccountsToErase.KIND, person.id(), ground);
+        erasure.erase(AccountsToErase.KIND, person.id(), erasureReason);
         return None.NONE;
     }
 }

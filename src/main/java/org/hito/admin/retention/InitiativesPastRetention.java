@@ -5,8 +5,8 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Objects;
-import org.hito.identity.erasure.ErasablePeople.Due;
-import org.hito.identity.erasure.KeptFor;
+import org.hito.identity.erasure.ErasablePeople.DueForErasure;
+import org.hito.identity.erasure.RetentionPeriod;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -20,8 +20,8 @@ class InitiativesPastRetention {
         this.jdbc = jdbc;
     }
 
-    List<Due> due(Instant now) {
-        int years = Objects.requireNonNull(KeptFor.WORK.years());
+    List<DueForErasure> due(Instant now) {
+        int years = Objects.requireNonNull(RetentionPeriod.WORK.years());
         return jdbc.sql(
                         """
                         SELECT i.id, i.name, e.at AS since FROM initiative_view i
@@ -30,8 +30,8 @@ class InitiativesPastRetention {
                         """)
                 .param(Timestamp.from(
                         now.atOffset(ZoneOffset.UTC).minusYears(years).toInstant()))
-                .query((row, n) -> new Due(
-                        KeptFor.WORK,
+                .query((row, n) -> new DueForErasure(
+                        RetentionPeriod.WORK,
                         row.getString("name"),
                         row.getTimestamp("since").toInstant(),
                         "/initiatives/" + row.getString("id")))

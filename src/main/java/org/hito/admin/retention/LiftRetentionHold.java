@@ -13,7 +13,7 @@ import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.identity.People;
 import org.hito.identity.Role;
-import org.hito.identity.erasure.CaseHolds;
+import org.hito.identity.erasure.RetentionHolds;
 import org.hito.platform.Permission;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
@@ -31,10 +31,10 @@ public class LiftRetentionHold implements InputCommand<UUID, LiftRetentionHold.L
 
     public record Lifting(@Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String grounds) {}
 
-    private final CaseHolds holds;
+    private final RetentionHolds holds;
     private final People people;
 
-    LiftRetentionHold(CaseHolds holds, People people) {
+    LiftRetentionHold(RetentionHolds holds, People people) {
         this.holds = holds;
         this.people = people;
     }

@@ -5,7 +5,7 @@ import java.util.UUID;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.erasure.Erasure;
-import org.hito.identity.erasure.StandingErasures;
+import org.hito.identity.erasure.ErasureHistory;
 import org.hito.platform.NotFound;
 import org.springframework.stereotype.Component;
 
@@ -14,10 +14,10 @@ import org.springframework.stereotype.Component;
 public class PersonErasure {
 
     private final Erasure erasure;
-    private final StandingErasures standing;
+    private final ErasureHistory standing;
     private final People people;
 
-    PersonErasure(Erasure erasure, StandingErasures standing, People people) {
+    PersonErasure(Erasure erasure, ErasureHistory standing, People people) {
         this.standing = standing;
         this.erasure = erasure;
         this.people = people;
@@ -28,17 +28,17 @@ public class PersonErasure {
         return people.find(id).orElseThrow(() -> new NotFound("problem.person-not-found"));
     }
 
-    public Erasure.Outlook preview(UUID id) {
-        return erasure.look(AccountsToErase.KIND, person(id).id());
+    public Erasure.ErasurePreview preview(UUID id) {
+        return erasure.preview(AccountsToErase.KIND, person(id).id());
     }
 
     /** Returns the number of the audit entry that records the person's erasure, if nothing is left to erase. */
     public Optional<Long> erasureEntry(UUID id) {
         return erasure.isLeft(AccountsToErase.KIND, person(id).id())
                 ? Optional.empty()
-                : standing.inTrail().stream()
+                : standing.inAuditLog().stream()
                         .filter(it -> it.id().equals(id))
-                        .map(StandingErasures.Erased::entry)
+                        .map(ErasureHistory.ErasureEntry::entry)
                         .findFirst();
     }
 }

@@ -7,12 +7,12 @@ import java.util.stream.Stream;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
-import org.hito.identity.erasure.CaseHolds;
+import org.hito.identity.erasure.RetentionHolds;
 import org.hito.identity.erasure.ErasablePeople;
-import org.hito.identity.erasure.ErasablePeople.Due;
-import org.hito.identity.erasure.ErasablePeople.Met;
-import org.hito.identity.erasure.Hold;
-import org.hito.identity.erasure.StandingErasures;
+import org.hito.identity.erasure.ErasablePeople.DueForErasure;
+import org.hito.identity.erasure.ErasablePeople.PersonMatch;
+import org.hito.identity.erasure.RetentionHold;
+import org.hito.identity.erasure.ErasureHistory;
 import org.hito.platform.NotAllowed;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
@@ -26,16 +26,16 @@ public class RetentionOverview {
 
     private final ObjectProvider<ErasablePeople> erasable;
     private final InitiativesPastRetention initiatives;
-    private final CaseHolds holds;
-    private final StandingErasures erasures;
+    private final RetentionHolds holds;
+    private final ErasureHistory erasures;
     private final People people;
     private final Clock clock;
 
     RetentionOverview(
             ObjectProvider<ErasablePeople> erasable,
             InitiativesPastRetention initiatives,
-            CaseHolds holds,
-            StandingErasures erasures,
+            RetentionHolds holds,
+            ErasureHistory erasures,
             People people,
             Clock clock) {
         this.erasable = erasable;
@@ -54,33 +54,33 @@ public class RetentionOverview {
     }
 
     /** The data whose retention period has ended, oldest first. Nothing is erased automatically. */
-    public List<Due> due() {
+    public List<DueForErasure> due() {
         requireReader(people);
         return Stream.concat(
                         initiatives.due(clock.instant()).stream(),
                         erasable.stream().flatMap(it -> it.due(clock.instant()).stream()))
-                .sorted(Comparator.comparing(Due::since))
+                .sorted(Comparator.comparing(DueForErasure::since))
                 .toList();
     }
 
     /** Searches people by name or address, as given in an erasure request. Only users who may erase data can search. */
-    public List<Met> search(String words) {
+    public List<PersonMatch> search(String words) {
         people.require(Role.ADMINISTRATOR);
         String pattern = "%" + words.strip().replaceAll("[\\\\%_]", "\\\\$0") + "%";
         return words.isBlank()
                 ? List.of()
                 : erasable.stream()
-                        .flatMap(it -> it.met(pattern, MOST).stream())
+                        .flatMap(it -> it.search(pattern, MOST).stream())
                         .toList();
     }
 
-    public List<Hold> holds() {
+    public List<RetentionHold> holds() {
         requireReader(people);
         return holds.all();
     }
 
-    public List<StandingErasures.Erased> erased() {
+    public List<ErasureHistory.ErasureEntry> erased() {
         requireReader(people);
-        return erasures.inTrail();
+        return erasures.inAuditLog();
     }
 }

@@ -10,7 +10,7 @@ import org.hito.command.InputCommand;
 import org.hito.command.None;
 import org.hito.identity.People;
 import org.hito.identity.Role;
-import org.hito.identity.erasure.CaseHolds;
+import org.hito.identity.erasure.RetentionHolds;
 import org.hito.platform.Permission;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
@@ -33,10 +33,10 @@ public class SetRetentionHold implements InputCommand<None, SetRetentionHold.New
     @Schema(name = "MadeHold")
     public record CreatedHold(UUID id) {}
 
-    private final CaseHolds holds;
+    private final RetentionHolds holds;
     private final People people;
 
-    SetRetentionHold(CaseHolds holds, People people) {
+    SetRetentionHold(RetentionHolds holds, People people) {
         this.holds = holds;
         this.people = people;
     }

@@ -3,9 +3,9 @@ package org.hito.admin.retention;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import org.hito.identity.erasure.CaseHolds;
-import org.hito.identity.erasure.Departures;
-import org.hito.identity.erasure.StoredKind;
+import org.hito.identity.erasure.RetentionHolds;
+import org.hito.identity.erasure.CleanupLog;
+import org.hito.identity.erasure.StorageCategory;
 import org.hito.workflow.engine.EndedProcesses;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.annotation.Value;
@@ -23,22 +23,22 @@ class StepHistoryCompactor {
     private static final int AT_ONCE = 50;
 
     private final EndedProcesses ended;
-    private final CaseHolds holds;
-    private final Departures departures;
+    private final RetentionHolds holds;
+    private final CleanupLog cleanupLog;
     private final TransactionTemplate transaction;
     private final Clock clock;
     private final Duration keep;
 
     StepHistoryCompactor(
             EndedProcesses ended,
-            CaseHolds holds,
-            Departures departures,
+            RetentionHolds holds,
+            CleanupLog cleanupLog,
             TransactionTemplate transaction,
             Clock clock,
             @Value("${hito.steps.keep:730d}") Duration keep) {
         this.ended = ended;
         this.holds = holds;
-        this.departures = departures;
+        this.cleanupLog = cleanupLog;
         this.transaction = transaction;
         this.clock = clock;
         this.keep = keep;
@@ -66,7 +66,7 @@ class StepHistoryCompactor {
     private int compactBatch(Instant endedBefore) {
         Integer moved = transaction.execute(status -> {
             int some = ended.takeOver(endedBefore, AT_ONCE);
-            departures.note(StoredKind.STEPS, some);
+            cleanupLog.note(StorageCategory.STEPS, some);
             return some;
         });
         return moved == null ? 0 : moved;

@@ -6,10 +6,10 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import org.hito.identity.People;
-import org.hito.identity.erasure.Departures;
-import org.hito.identity.erasure.Departures.LastGone;
-import org.hito.identity.erasure.MailsKept;
-import org.hito.identity.erasure.StoredKind;
+import org.hito.identity.erasure.CleanupLog;
+import org.hito.identity.erasure.CleanupLog.LastCleanup;
+import org.hito.identity.erasure.MailRetention;
+import org.hito.identity.erasure.StorageCategory;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -24,17 +24,17 @@ public class StorageUsage {
      * @param gone the last cleanup, or null if there was none
      */
     @Schema(name = "Stored")
-    public record Usage(StoredKind kind, long bytes, @Nullable Long days, @Nullable LastGone gone) {}
+    public record Usage(StorageCategory kind, long bytes, @Nullable Long days, @Nullable LastCleanup gone) {}
 
     private final JdbcClient jdbc;
-    private final Departures departures;
-    private final MailsKept mails;
+    private final CleanupLog cleanupLog;
+    private final MailRetention mails;
     private final StepHistoryCompactor steps;
     private final People people;
 
-    StorageUsage(JdbcClient jdbc, Departures departures, MailsKept mails, StepHistoryCompactor steps, People people) {
+    StorageUsage(JdbcClient jdbc, CleanupLog cleanupLog, MailRetention mails, StepHistoryCompactor steps, People people) {
         this.jdbc = jdbc;
-        this.departures = departures;
+        this.cleanupLog = cleanupLog;
         this.mails = mails;
         this.steps = steps;
         this.people = people;
@@ -42,7 +42,7 @@ public class StorageUsage {
 
     public List<Usage> all() {
         RetentionOverview.requireReader(people);
-        Map<StoredKind, Long> bytes = new EnumMap<>(StoredKind.class);
+        Map<StorageCategory, Long> bytes = new EnumMap<>(StorageCategory.class);
         jdbc.sql(
                         """
                         SELECT CASE WHEN relnamespace = 'hito_was'::regnamespace THEN 'hito_was.' ELSE 'public.' END || relname AS name,
@@ -50,15 +50,15 @@ public class StorageUsage {
                         FROM pg_class WHERE relkind = 'r' AND relnamespace IN (current_schema()::regnamespace, 'hito_was'::regnamespace)
                         """)
                 .query(row -> {
-                    bytes.merge(StoredKind.of(row.getString("name")), row.getLong("bytes"), Long::sum);
+                    bytes.merge(StorageCategory.of(row.getString("name")), row.getLong("bytes"), Long::sum);
                 });
-        Map<StoredKind, LastGone> last = departures.last();
-        return Arrays.stream(StoredKind.values())
+        Map<StorageCategory, LastCleanup> last = cleanupLog.last();
+        return Arrays.stream(StorageCategory.values())
                 .map(it -> new Usage(it, bytes.getOrDefault(it, 0L), days(it), last.get(it)))
                 .toList();
     }
 
-    private @Nullable Long days(StoredKind kind) {
+    private @Nullable Long days(StorageCategory kind) {
         return switch (kind) {
             case MAILS -> mails.days();
             case STEPS -> steps.days();

@@ -18,7 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.hito.identity.erasure.DataErased;
-import org.hito.identity.erasure.StandingErasures;
+import org.hito.identity.erasure.ErasureHistory;
 import org.hito.platform.Sha256;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -74,7 +74,7 @@ public class PreparedProofs {
     private record Key(UUID person, String about) {}
 
     private final Map<Key, PreparedProof> shelf = new ConcurrentHashMap<>();
-    private final StandingErasures erasures;
+    private final ErasureHistory erasures;
     private final Clock clock;
     private final ExecutorService writer = Executors.newSingleThreadExecutor(work -> {
         Thread thread = new Thread(work, "proofs");
@@ -82,7 +82,7 @@ public class PreparedProofs {
         return thread;
     });
 
-    PreparedProofs(StandingErasures erasures, Clock clock) {
+    PreparedProofs(ErasureHistory erasures, Clock clock) {
         this.erasures = erasures;
         this.clock = clock;
     }

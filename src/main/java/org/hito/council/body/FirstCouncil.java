@@ -1,7 +1,7 @@
 package org.hito.council.body;
 
 import java.util.Optional;
-import org.hito.identity.community.FirstStep;
+import org.hito.identity.community.SetupStep;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.annotation.Order;
@@ -14,8 +14,8 @@ class FirstCouncil {
 
     @Bean
     @Order(20)
-    FirstStep makeCouncil(Bodies bodies) {
-        return new FirstStep() {
+    SetupStep makeCouncil(Bodies bodies) {
+        return new SetupStep() {
 
             @Override
             public String name() {
@@ -36,8 +36,8 @@ class FirstCouncil {
 
     @Bean
     @Order(21)
-    FirstStep fillSeats(Bodies bodies) {
-        return new FirstStep() {
+    SetupStep fillSeats(Bodies bodies) {
+        return new SetupStep() {
 
             @Override
             public String name() {

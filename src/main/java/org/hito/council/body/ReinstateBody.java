@@ -2,7 +2,7 @@ package org.hito.council.body;
 
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
-import org.hito.identity.community.DecideSettings;
+import org.hito.identity.community.CommunitySettingEditor;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
@@ -20,7 +20,7 @@ public class ReinstateBody implements ButtonCommand<Body, Body> {
     private final Bodies bodies;
     private final BodyTable table;
     private final BodyAuditWriter auditLog;
-    private final DecideSettings settings;
+    private final CommunitySettingEditor settings;
     private final CommunityCalendar calendar;
 
     ReinstateBody(
@@ -28,7 +28,7 @@ public class ReinstateBody implements ButtonCommand<Body, Body> {
             Bodies bodies,
             BodyTable table,
             BodyAuditWriter auditLog,
-            DecideSettings settings,
+            CommunitySettingEditor settings,
             CommunityCalendar calendar) {
         this.administration = administration;
         this.bodies = bodies;

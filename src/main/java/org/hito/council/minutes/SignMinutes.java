@@ -10,7 +10,7 @@ import org.hito.command.InputCommand;
 import org.hito.command.None;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
-import org.hito.identity.FreshPassword;
+import org.hito.identity.PasswordConfirmation;
 import org.hito.identity.IdentityCheck;
 import org.hito.identity.IdentityChecks;
 import org.hito.platform.CurrentActor;
@@ -48,7 +48,7 @@ public class SignMinutes implements InputCommand<MinutesContext, MinutesSignatur
     private final MinutesTable table;
     private final MinutesAuditWriter auditLog;
     private final CloseMinutes close;
-    private final FreshPassword password;
+    private final PasswordConfirmation password;
     private final TransactionTemplate transaction;
     private final CurrentActor currentActor;
     private final Clock clock;
@@ -60,7 +60,7 @@ public class SignMinutes implements InputCommand<MinutesContext, MinutesSignatur
             MinutesTable table,
             MinutesAuditWriter auditLog,
             CloseMinutes close,
-            FreshPassword password,
+            PasswordConfirmation password,
             TransactionTemplate transaction,
             CurrentActor currentActor,
             Clock clock,
@@ -129,7 +129,7 @@ public class SignMinutes implements InputCommand<MinutesContext, MinutesSignatur
     private IdentityCheck checkPassword(MinutesContext context, String typed) {
         if (!password.isOfActing(typed)) {
             transaction.executeWithoutResult(status -> auditLog.wrongPassword(context.minutes()));
-            throw password.wrong();
+            throw password.wrongPasswordError();
         }
         return IdentityCheck.PASSWORD;
     }

@@ -53,7 +53,7 @@ public class SessionTexts implements TitleTemplates {
     }
 
     public boolean byMail() {
-        return mail.getObject().leaves();
+        return mail.getObject().enabled();
     }
 
     public String lateNotice(String notice, String grounds) {

@@ -1,6 +1,6 @@
 package org.hito.council.upcoming;
 
-import org.hito.identity.community.FirstStep;
+import org.hito.identity.community.SetupStep;
 import org.springframework.core.annotation.Order;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -8,7 +8,7 @@ import org.springframework.stereotype.Component;
 /** The onboarding step in which a council holds its first session. */
 @Component
 @Order(40)
-class FirstSession implements FirstStep {
+class FirstSession implements SetupStep {
 
     private final JdbcClient jdbc;
 

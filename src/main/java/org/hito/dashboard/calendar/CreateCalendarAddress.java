@@ -4,7 +4,7 @@ import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.None;
 import org.hito.command.Redirect;
-import org.hito.identity.CalendarAddresses;
+import org.hito.identity.CalendarFeedTokens;
 import org.hito.platform.Permission;
 import org.hito.platform.Secret;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -24,9 +24,9 @@ public class CreateCalendarAddress implements ButtonCommand<None, CreateCalendar
     /** @param address shown only once */
     public record MadeAddress(@Secret String address) {}
 
-    private final CalendarAddresses addresses;
+    private final CalendarFeedTokens addresses;
 
-    CreateCalendarAddress(CalendarAddresses addresses) {
+    CreateCalendarAddress(CalendarFeedTokens addresses) {
         this.addresses = addresses;
     }
 

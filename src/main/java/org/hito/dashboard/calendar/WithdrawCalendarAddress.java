@@ -4,7 +4,7 @@ import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.Irreversible;
 import org.hito.command.None;
-import org.hito.identity.CalendarAddresses;
+import org.hito.identity.CalendarFeedTokens;
 import org.hito.platform.Permission;
 import org.springframework.http.HttpStatus;
 
@@ -21,9 +21,9 @@ import org.springframework.http.HttpStatus;
 @Irreversible("confirm.disable-link")
 public class WithdrawCalendarAddress implements ButtonCommand<None, None> {
 
-    private final CalendarAddresses addresses;
+    private final CalendarFeedTokens addresses;
 
-    WithdrawCalendarAddress(CalendarAddresses addresses) {
+    WithdrawCalendarAddress(CalendarFeedTokens addresses) {
         this.addresses = addresses;
     }
 

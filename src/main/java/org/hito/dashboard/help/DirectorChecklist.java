@@ -3,7 +3,7 @@ package org.hito.dashboard.help;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import org.hito.identity.community.FirstSteps.FirstStepStanding;
+import org.hito.identity.community.SetupChecklist.SetupStepStatus;
 import org.hito.initiative.InitiativeList.Row;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.platform.Rows;
@@ -34,7 +34,7 @@ public class DirectorChecklist {
      *
      * @param own the initiatives of the current user's teams
      */
-    public List<FirstStepStanding> steps(List<Row> own) {
+    public List<SetupStepStatus> steps(List<Row> own) {
         if (own.stream().flatMap(it -> it.milestones().stream()).anyMatch(it -> it.round() > 0)) {
             return List.of();
         }
@@ -42,7 +42,7 @@ public class DirectorChecklist {
                 .param("ids", own.stream().map(Row::id).toArray(UUID[]::new))
                 .query(Rows.of(Progress.class))
                 .single();
-        List<FirstStepStanding> steps = new ArrayList<>();
+        List<SetupStepStatus> steps = new ArrayList<>();
         add(steps, "initiative", page(own, ""), !own.isEmpty());
         add(steps, "task", "/inbox", progress.task());
         add(steps, "actors", page(own, "/actors"), progress.actors());
@@ -57,11 +57,11 @@ public class DirectorChecklist {
         return own.isEmpty() ? "/initiatives/new" : "/initiatives/" + own.get(0).id() + section;
     }
 
-    private static void add(List<FirstStepStanding> steps, String name, String path, boolean done) {
-        steps.add(new FirstStepStanding("director-" + name, path, done, false, false, !done && allDone(steps)));
+    private static void add(List<SetupStepStatus> steps, String name, String path, boolean done) {
+        steps.add(new SetupStepStatus("director-" + name, path, done, false, false, !done && allDone(steps)));
     }
 
-    private static boolean allDone(List<FirstStepStanding> steps) {
-        return steps.stream().allMatch(FirstStepStanding::done);
+    private static boolean allDone(List<SetupStepStatus> steps) {
+        return steps.stream().allMatch(SetupStepStatus::done);
     }
 }

@@ -102,7 +102,7 @@ public class ReportPdf {
                 "title", text.get("report.title", community.name()),
                 "colour", community.onPaper().hex(),
                 "owner", community.name(),
-                "logo", logos.asAddress(community.logo()),
+                "logo", logos.asDataUrl(community.logo()),
                 "period", period,
                 "parts", parts);
         return new PdfSheet("dashboard/report/report-paper", values, language, UUID.randomUUID(), clock.instant());

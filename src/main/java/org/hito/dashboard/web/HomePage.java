@@ -8,7 +8,7 @@ import org.hito.history.web.AuditPages;
 import org.hito.history.web.HistoryLine;
 import org.hito.identity.ForgottenPassword;
 import org.hito.identity.Role;
-import org.hito.identity.community.FirstSteps;
+import org.hito.identity.community.SetupChecklist;
 import org.hito.initiative.InitiativeList;
 import org.hito.workflow.task.Notices;
 import org.springframework.stereotype.Controller;
@@ -23,7 +23,7 @@ class HomePage {
 
     private final StartPage start;
     private final InitiativeRows rows;
-    private final FirstSteps steps;
+    private final SetupChecklist steps;
     private final ForgottenPassword help;
     private final Achievements achievements;
     private final RecentResults results;
@@ -31,7 +31,7 @@ class HomePage {
     HomePage(
             StartPage start,
             InitiativeRows rows,
-            FirstSteps steps,
+            SetupChecklist steps,
             ForgottenPassword help,
             Achievements achievements,
             RecentResults results) {
@@ -49,14 +49,14 @@ class HomePage {
         model.addAttribute("desk", content);
         model.addAttribute("directs", content.person().has(Role.DIRECTOR));
         model.addAttribute("administers", content.person().has(Role.ADMINISTRATOR));
-        model.addAttribute("steps", content.person().has(Role.ADMINISTRATOR) ? steps.standing() : List.of());
+        model.addAttribute("steps", content.person().has(Role.ADMINISTRATOR) ? steps.statuses() : List.of());
         HomeSummary summary = summary(content.initiatives());
         model.addAttribute("summary", summary);
         // An auditor does not act on alerts, so the audit tools follow the summary directly.
         boolean audits = content.audit() != null;
         model.addAttribute("attention", audits ? List.of() : summary.attention());
         model.addAttribute("withoutAlerts", audits ? List.of() : summary.withoutAlerts());
-        model.addAttribute("whomToAsk", isUnassigned(content) ? help.whomToAsk() : null);
+        model.addAttribute("whomToAsk", isUnassigned(content) ? help.administratorNames() : null);
         model.addAttribute(
                 "notices",
                 content.notices().stream()

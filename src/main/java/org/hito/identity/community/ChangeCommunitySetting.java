@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
         notice = "community.changed")
 @ETagSource("/api/community")
 public class ChangeCommunitySetting
-        implements InputCommand<String, ChangeCommunitySetting.SentSetting, Community.Settled>,
+        implements InputCommand<String, ChangeCommunitySetting.SettingRequest, CommunitySettingQueries.SettingView>,
                 SubjectLoader<String>,
                 Versioned<String> {
 
@@ -30,12 +30,12 @@ public class ChangeCommunitySetting
      * @param grounds the reasons for the change, which the audit log records
      */
     @Schema(name = "SentSetting")
-    public record SentSetting(@Nullable String value, @Nullable String grounds) {}
+    public record SettingRequest(@Nullable String value, @Nullable String grounds) {}
 
-    private final DecideSettings decisions;
+    private final CommunitySettingEditor decisions;
     private final SettingTable table;
 
-    ChangeCommunitySetting(DecideSettings decisions, SettingTable table) {
+    ChangeCommunitySetting(CommunitySettingEditor decisions, SettingTable table) {
         this.decisions = decisions;
         this.table = table;
     }
@@ -65,9 +65,9 @@ public class ChangeCommunitySetting
     }
 
     @Override
-    public Community.Settled execute(String setting, SentSetting input, InputCheck check) {
+    public CommunitySettingQueries.SettingView execute(String setting, SettingRequest input, InputCheck check) {
         String grounds = check.optionalGrounds(input.grounds);
         check.validate();
-        return decisions.decide(setting, input.value, grounds);
+        return decisions.change(setting, input.value, grounds);
     }
 }

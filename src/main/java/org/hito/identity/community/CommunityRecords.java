@@ -68,11 +68,11 @@ class CommunityRecords implements RecordDeclaration {
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of(KIND, "community_setting")
                 .parts("community_logo")
-                .events(DecideSettings.CHANGED, STORED)
+                .events(CommunitySettingEditor.CHANGED, STORED)
                 .with(STORED_BY_UPGRADES.stream().map(this::baseline).toArray(Aspect[]::new))
                 .comparedBy(() -> List.of(new Comparison(
                                 KIND,
-                                Set.of(DecideSettings.CHANGED, STORED),
+                                Set.of(CommunitySettingEditor.CHANGED, STORED),
                                 List.of(NAME),
                                 List.of(VALUE),
                                 match(),
@@ -101,7 +101,7 @@ class CommunityRecords implements RecordDeclaration {
 
     private Optional<String> neverLogged(String setting) {
         return jdbc.sql(NEVER_LOGGED)
-                .params(setting, DecideSettings.CHANGED, STORED)
+                .params(setting, CommunitySettingEditor.CHANGED, STORED)
                 .query(String.class)
                 .optional();
     }

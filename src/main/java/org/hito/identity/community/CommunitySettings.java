@@ -17,23 +17,23 @@ public class CommunitySettings {
         this.profile = profile;
     }
 
-    private record Asked(String setting) {}
+    private record CacheKey(String setting) {}
 
     public String value(CommunitySetting setting) {
-        return decided(setting).map(SettingTable.Decided::value).orElseGet(setting::configured);
+        return decided(setting).map(SettingTable.StoredSetting::value).orElseGet(setting::configured);
     }
 
     /** The stored value of a setting, without its default. */
     public Optional<String> stored(String setting) {
-        return ReadOnce.read(new Asked(setting), () -> table.find(setting)).map(SettingTable.Decided::value);
+        return ReadOnce.read(new CacheKey(setting), () -> table.find(setting)).map(SettingTable.StoredSetting::value);
     }
 
     /** The value from the in-memory cache, for frequent reads. Other instances see a change within seconds. */
-    public String held(CommunitySetting setting) {
+    public String cachedValue(CommunitySetting setting) {
         return profile.decided(setting.name()).orElseGet(setting::configured);
     }
 
-    Optional<SettingTable.Decided> decided(CommunitySetting setting) {
-        return ReadOnce.read(new Asked(setting.name()), () -> table.find(setting.name()));
+    Optional<SettingTable.StoredSetting> decided(CommunitySetting setting) {
+        return ReadOnce.read(new CacheKey(setting.name()), () -> table.find(setting.name()));
     }
 }

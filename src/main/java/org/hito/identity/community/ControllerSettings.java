@@ -66,13 +66,13 @@ class ControllerSettings {
     @Bean
     @Order(20)
     CommunitySetting controllerName(CommunityProfile profile) {
-        return new Detail(DataController.NAME, profile, typed -> WrittenSetting.line(typed, 2, MAX_TEXT));
+        return new Detail(DataController.NAME, profile, typed -> TextSetting.line(typed, 2, MAX_TEXT));
     }
 
     @Bean
     @Order(21)
     CommunitySetting controllerAddress(CommunityProfile profile) {
-        return new Detail(DataController.ADDRESS, profile, typed -> WrittenSetting.line(typed, 2, MAX_TEXT));
+        return new Detail(DataController.ADDRESS, profile, typed -> TextSetting.line(typed, 2, MAX_TEXT));
     }
 
     @Bean
@@ -91,7 +91,7 @@ class ControllerSettings {
         if (typed.chars().filter(Character::isDigit).count() < MIN_PHONE_DIGITS) {
             throw new BadInput("problem.setting-phone");
         }
-        return WrittenSetting.line(typed, MIN_PHONE_DIGITS, MAX_PHONE);
+        return TextSetting.line(typed, MIN_PHONE_DIGITS, MAX_PHONE);
     }
 
     /** Pages link to it, so only http and https are accepted. People often omit the scheme. */

@@ -21,7 +21,7 @@ class LogoTable {
                 .optional();
     }
 
-    void keep(String name, byte[] content) {
+    void store(String name, byte[] content) {
         jdbc.sql("INSERT INTO community_logo (name, content) VALUES (?, ?) ON CONFLICT (name) DO NOTHING")
                 .params(name, content)
                 .update();

@@ -34,9 +34,9 @@ public class Logos {
     private static final double TOO_BRIGHT = 0.8;
 
     private final LogoTable table;
-    private final DecideSettings decisions;
+    private final CommunitySettingEditor decisions;
 
-    Logos(LogoTable table, DecideSettings decisions) {
+    Logos(LogoTable table, CommunitySettingEditor decisions) {
         this.table = table;
         this.decisions = decisions;
     }
@@ -46,28 +46,28 @@ public class Logos {
     }
 
     /** The logo as a data URL, for PDFs, which load no external resources. Empty if there is no logo. */
-    public String asAddress(String name) {
+    public String asDataUrl(String name) {
         return find(name)
                 .map(it -> "data:image/png;base64," + Base64.getEncoder().encodeToString(it))
                 .orElse("");
     }
 
     @Transactional
-    public Community.Settled choose(byte[] picture) {
-        return decisions.decide(CommunityProfile.LOGO, keep(picture), null);
+    public CommunitySettingQueries.SettingView choose(byte[] picture) {
+        return decisions.change(CommunityProfile.LOGO, store(picture), null);
     }
 
     /** @return the name to use as the value of the logo setting */
     @Transactional
-    public String keep(byte[] picture) {
+    public String store(byte[] picture) {
         decisions.permission().require();
         BufferedImage logo = smaller(read(picture));
-        if (lostOnLight(logo)) {
+        if (isTooBright(logo)) {
             throw new BadInput("problem.setting-logo-bright");
         }
         byte[] content = png(logo);
         String name = Sha256.hex(content).substring(0, 12) + ".png";
-        table.keep(name, content);
+        table.store(name, content);
         return name;
     }
 
@@ -108,7 +108,7 @@ public class Logos {
         return small;
     }
 
-    private static boolean lostOnLight(BufferedImage logo) {
+    private static boolean isTooBright(BufferedImage logo) {
         long seen = 0;
         double light = 0;
         for (int y = 0; y < logo.getHeight(); y++) {

@@ -60,29 +60,29 @@ class ProfileSettings {
     @Bean
     @Order(1)
     CommunitySetting communityName(CommunityProfile profile) {
-        return new WrittenSetting(
+        return new TextSetting(
                 CommunityProfile.NAME,
                 Part.WHO_WE_ARE,
                 Kind.TEXT,
                 profile.configuredName(),
-                typed -> WrittenSetting.line(typed, 2, LONGEST_NAME));
+                typed -> TextSetting.line(typed, 2, LONGEST_NAME));
     }
 
     @Bean
     @Order(2)
     CommunitySetting territory() {
-        return new WrittenSetting(
+        return new TextSetting(
                 CommunityProfile.TERRITORY,
                 Part.WHO_WE_ARE,
                 Kind.TEXT,
                 "",
-                typed -> WrittenSetting.line(typed, 0, LONGEST_NAME));
+                typed -> TextSetting.line(typed, 0, LONGEST_NAME));
     }
 
     @Bean
     @Order(3)
     CommunitySetting colour() {
-        return new WrittenSetting(
+        return new TextSetting(
                 CommunityProfile.COLOUR, Part.WHO_WE_ARE, Kind.COLOUR, Colour.OF_HITO.hex(), typed -> Colour.read(
                                 typed.startsWith("#") ? typed : "#" + typed)
                         .orElseThrow(() -> new BadInput("problem.setting-colour"))
@@ -92,7 +92,7 @@ class ProfileSettings {
     @Bean
     @Order(4)
     CommunitySetting logo(LogoTable logos) {
-        return new WrittenSetting(CommunityProfile.LOGO, Part.WHO_WE_ARE, Kind.PICTURE, "", typed -> {
+        return new TextSetting(CommunityProfile.LOGO, Part.WHO_WE_ARE, Kind.PICTURE, "", typed -> {
             if (!typed.isEmpty() && logos.find(typed).isEmpty()) {
                 throw new BadInput("problem.setting-logo-unknown");
             }
@@ -174,7 +174,7 @@ class ProfileSettings {
     @Bean
     @Order(7)
     CommunitySetting daysOff() {
-        return new WrittenSetting(CommunityProfile.DAYS_OFF, Part.TIME, Kind.LINES, "", typed -> {
+        return new TextSetting(CommunityProfile.DAYS_OFF, Part.TIME, Kind.LINES, "", typed -> {
             List<String> lines = DaysOff.lines(typed);
             if (lines.size() > MOST_DAYS) {
                 throw new BadInput("problem.setting-days-off", MOST_DAYS);

@@ -15,7 +15,7 @@ import org.springframework.stereotype.Component;
 class SettingTable {
 
     /** @param by null if an upgrade stored the value */
-    record Decided(String value, @Nullable UUID by, Instant at) {}
+    record StoredSetting(String value, @Nullable UUID by, Instant at) {}
 
     private final JdbcClient jdbc;
 
@@ -23,10 +23,10 @@ class SettingTable {
         this.jdbc = jdbc;
     }
 
-    Optional<Decided> find(String name) {
+    Optional<StoredSetting> find(String name) {
         return jdbc.sql("SELECT value, changed_by, changed_at FROM community_setting WHERE name = ?")
                 .param(name)
-                .query((row, n) -> new Decided(
+                .query((row, n) -> new StoredSetting(
                         row.getString(1),
                         row.getObject(2, UUID.class),
                         row.getTimestamp(3).toInstant()))
@@ -42,16 +42,16 @@ class SettingTable {
         return all;
     }
 
-    void put(String name, Decided decided) {
+    void put(String name, StoredSetting storedSetting) {
         jdbc.sql(
                         """
                         INSERT INTO community_setting (name, value, changed_by, changed_at) VALUES (?, ?, ?, ?)
                         ON CONFLICT (name) DO UPDATE SET value = excluded.value, changed_by = excluded.changed_by,
                           changed_at = excluded.changed_at
                         """)
-                .params(name, decided.value())
-                .param(decided.by())
-                .param(Timestamp.from(decided.at()))
+                .params(name, storedSetting.value())
+                .param(storedSetting.by())
+                .param(Timestamp.from(storedSetting.at()))
                 .update();
     }
 }

@@ -14,7 +14,7 @@ public interface ErasablePeople {
      * @param reached other identifying values, such as addresses and numbers
      * @param own the ids of all records that represent the person
      */
-    record Known(@Nullable String name, List<String> reached, List<UUID> own) {}
+    record PersonIdentifiers(@Nullable String name, List<String> reached, List<UUID> own) {}
 
     /**
      * A person whose retention period has ended.
@@ -23,7 +23,7 @@ public interface ErasablePeople {
      * @param since the start of the period
      * @param path the page on which the data are erased
      */
-    record Due(KeptFor kept, String name, Instant since, String path) {}
+    record DueForErasure(RetentionPeriod kept, String name, Instant since, String path) {}
 
     /**
      * A search result.
@@ -31,7 +31,7 @@ public interface ErasablePeople {
      * @param note distinguishes people with the same name
      * @param path the page on which the data are erased
      */
-    record Met(String name, @Nullable String note, String path) {}
+    record PersonMatch(String name, @Nullable String note, String path) {}
 
     /**
      * The kind of person, {@code person} or {@code contact}. It prefixes the name of the erased subject in the audit log and
@@ -40,7 +40,7 @@ public interface ErasablePeople {
     String kind();
 
     /** Empty if the person is unknown or already erased. */
-    Optional<Known> find(UUID id);
+    Optional<PersonIdentifiers> find(UUID id);
 
     /**
      * Erases the data that the module itself stores.
@@ -49,12 +49,12 @@ public interface ErasablePeople {
      */
     void forget(UUID id, @Nullable String mark);
 
-    List<Due> due(Instant now);
+    List<DueForErasure> due(Instant now);
 
     /**
      * Finds people by name or address, up to one page of results.
      *
      * @param pattern an {@code ILIKE} pattern
      */
-    List<Met> met(String pattern, int most);
+    List<PersonMatch> search(String pattern, int most);
 }

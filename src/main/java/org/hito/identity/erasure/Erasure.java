@@ -16,8 +16,8 @@ import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.record.RecordTypes;
 import org.hito.audit.record.RetentionClass;
-import org.hito.identity.erasure.ErasablePeople.Known;
-import org.hito.identity.erasure.WordsOfPerson.Verdict;
+import org.hito.identity.erasure.ErasablePeople.PersonIdentifiers;
+import org.hito.identity.erasure.ErasableTermSelector.Verdict;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.NotFound;
 import org.hito.platform.StateMoved;
@@ -51,7 +51,7 @@ public class Erasure {
         }
 
         /** Whether the data are retained for a statutory number of years, rather than for as long as they exist. */
-        boolean keptByLaw() {
+        boolean retainedByLaw() {
             return this == DECISIONS || this == MONEY;
         }
 
@@ -73,10 +73,10 @@ public class Erasure {
 
     /** @param count the number of rows or audit entries */
     @Schema(name = "Found")
-    public record Found(Place place, long count) {}
+    public record Occurrences(Place place, long count) {}
 
     /** Why a search term is not erased from free text. The label is {@code keeping.erasure.shared.<NAME>}. */
-    public enum Why {
+    public enum AmbiguityReason {
         /** Another person, contact or organisation has the same words in their name. */
         OTHERS,
         /** Given names alone. */
@@ -86,7 +86,7 @@ public class Erasure {
     }
 
     @Schema(name = "Shared")
-    public record Shared(String word, Why why) {}
+    public record AmbiguousTerm(String word, AmbiguityReason why) {}
 
     /**
      * A preview of an erasure.
@@ -98,35 +98,35 @@ public class Erasure {
      * @param holds the retention holds that block the whole erasure
      */
     @Schema(name = "Outlook")
-    public record Outlook(
+    public record ErasurePreview(
             List<String> words,
             int shared,
-            List<Shared> sharedWords,
+            List<AmbiguousTerm> sharedWords,
             long acts,
-            List<Found> going,
-            List<Found> staying,
-            List<Hold> holds) {
+            List<Occurrences> going,
+            List<Occurrences> staying,
+            List<RetentionHold> holds) {
 
         /** The terms that stay, grouped by reason. */
-        public Map<Why, List<String>> sharedByReason() {
+        public Map<AmbiguityReason, List<String>> sharedByReason() {
             return sharedWords.stream()
                     .collect(Collectors.groupingBy(
-                            Shared::why,
-                            () -> new EnumMap<>(Why.class),
-                            Collectors.mapping(Shared::word, Collectors.toList())));
+                            AmbiguousTerm::why,
+                            () -> new EnumMap<>(AmbiguityReason.class),
+                            Collectors.mapping(AmbiguousTerm::word, Collectors.toList())));
         }
 
         /** A copy for users who may not see who the person is. */
-        public Outlook withoutWords() {
-            return new Outlook(List.of(), shared, List.of(), acts, going, staying, holds);
+        public ErasurePreview withoutSearchTerms() {
+            return new ErasurePreview(List.of(), shared, List.of(), acts, going, staying, holds);
         }
     }
 
     private final ObjectProvider<ErasablePeople> people;
-    private final WordsOfPerson words;
-    private final TracesOfPerson traces;
+    private final ErasableTermSelector words;
+    private final PersonalDataFinder traces;
     private final EraseValues values;
-    private final CaseHolds holds;
+    private final RetentionHolds holds;
     private final ErasureLog log;
     private final JdbcClient jdbc;
     private final AuditLog auditLog;
@@ -137,10 +137,10 @@ public class Erasure {
 
     Erasure(
             ObjectProvider<ErasablePeople> people,
-            WordsOfPerson words,
-            TracesOfPerson traces,
+            ErasableTermSelector words,
+            PersonalDataFinder traces,
             EraseValues values,
-            CaseHolds holds,
+            RetentionHolds holds,
             ErasureLog log,
             JdbcClient jdbc,
             AuditLog auditLog,
@@ -163,38 +163,38 @@ public class Erasure {
     }
 
     @Transactional(readOnly = true)
-    public Outlook look(String kind, UUID id) {
-        Known known = known(kind, id);
-        Verdict verdict = words.of(known);
-        List<Found> going = new ArrayList<>();
-        List<Found> staying = new ArrayList<>();
-        traces.of(erased(known, verdict, ""))
-                .forEach(it -> (it.place().stays() ? staying : going).add(new Found(it.place(), it.count())));
-        return new Outlook(
+    public ErasurePreview preview(String kind, UUID id) {
+        PersonIdentifiers personIdentifiers = known(kind, id);
+        Verdict verdict = words.of(personIdentifiers);
+        List<Occurrences> going = new ArrayList<>();
+        List<Occurrences> staying = new ArrayList<>();
+        traces.of(erased(personIdentifiers, verdict, ""))
+                .forEach(it -> (it.place().stays() ? staying : going).add(new Occurrences(it.place(), it.count())));
+        return new ErasurePreview(
                 verdict.going(),
                 verdict.shared().size(),
                 verdict.shared(),
                 verdict.acts(),
                 going,
                 staying,
-                holds.on(known.own()));
+                holds.on(personIdentifiers.own()));
     }
 
     @Transactional(propagation = Propagation.MANDATORY)
-    public void erase(String kind, UUID id, Ground ground) {
-        Known known = known(kind, id);
-        requireNoHold(known);
-        Verdict verdict = words.of(known);
-        String mark = ErasureTerms.MARK + calendar.today() + ": " + ground.mark() + "]";
-        ErasureTerms erased = erased(known, verdict, mark);
+    public void erase(String kind, UUID id, ErasureReason erasureReason) {
+        PersonIdentifiers personIdentifiers = known(kind, id);
+        requireNoHold(personIdentifiers);
+        Verdict verdict = words.of(personIdentifiers);
+        String mark = ErasureTerms.MARK + calendar.today() + ": " + erasureReason.mark() + "]";
+        ErasureTerms erased = erased(personIdentifiers, verdict, mark);
         AuditEntry entry = AuditEntry.of(AuditStream.SYSTEM, "keeping.data-erased")
                 .with(kind, id.toString())
-                .with("ground", ground.name())
+                .with("ground", erasureReason.name())
                 .with("acts", verdict.acts());
-        AuditEntry account = ErasureAccount.in(entry, verdict, traces.of(erased), calendar);
+        AuditEntry account = ErasureAuditSummary.addTo(entry, verdict, traces.of(erased), calendar);
         of(kind).forget(id, verdict.acts() > 0 ? null : mark);
         auditLog.record(account);
-        values.erase(erased, List.copyOf(types.retainedEvents().keySet()), why(kind, id, ground));
+        values.erase(erased, List.copyOf(types.retainedEvents().keySet()), why(kind, id, erasureReason));
         if (!erased.none()) {
             jdbc.sql("SELECT keeping_erase(?, ?, ?)")
                     .params(
@@ -204,7 +204,7 @@ public class Erasure {
                     .query((row, n) -> n)
                     .list();
         }
-        log.add(new ErasureLog.Line(kind, id, ground, clock.instant()));
+        log.add(new ErasureLog.Line(kind, id, erasureReason, clock.instant()));
         events.publishEvent(new DataErased());
     }
 
@@ -215,21 +215,21 @@ public class Erasure {
         of(kind).forget(id, null);
     }
 
-    private void requireNoHold(Known known) {
-        List<Hold> found = holds.on(known.own());
+    private void requireNoHold(PersonIdentifiers personIdentifiers) {
+        List<RetentionHold> found = holds.on(personIdentifiers.own());
         if (!found.isEmpty()) {
             throw new StateMoved("problem.erasure-on-hold", found.get(0).grounds());
         }
     }
 
-    private static ErasureTerms erased(Known known, Verdict verdict, String mark) {
-        return new ErasureTerms(verdict.going(), mark).andAccount(known.reached(), known.own());
+    private static ErasureTerms erased(PersonIdentifiers personIdentifiers, Verdict verdict, String mark) {
+        return new ErasureTerms(verdict.going(), mark).andAccount(personIdentifiers.reached(), personIdentifiers.own());
     }
 
-    private static Map<String, String> why(String kind, UUID id, Ground ground) {
+    private static Map<String, String> why(String kind, UUID id, ErasureReason erasureReason) {
         Map<String, String> why = new LinkedHashMap<>();
         why.put(kind, id.toString());
-        why.put("ground", ground.name());
+        why.put("ground", erasureReason.name());
         return why;
     }
 
@@ -237,7 +237,7 @@ public class Erasure {
         return of(kind).find(id).isPresent();
     }
 
-    private Known known(String kind, UUID id) {
+    private PersonIdentifiers known(String kind, UUID id) {
         return of(kind).find(id).orElseThrow(() -> new NotFound("problem.nothing-to-erase"));
     }
 

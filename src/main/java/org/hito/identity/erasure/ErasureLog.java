@@ -25,7 +25,7 @@ class ErasureLog {
     private static final Logger LOG = LoggerFactory.getLogger(ErasureLog.class);
 
     /** @param kind of {@link ErasablePeople} */
-    record Line(String kind, UUID id, Ground ground, Instant at) {
+    record Line(String kind, UUID id, ErasureReason ground, Instant at) {
 
         boolean same(Line other) {
             return kind.equals(other.kind) && id.equals(other.id);

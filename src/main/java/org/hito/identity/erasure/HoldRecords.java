@@ -56,7 +56,7 @@ class HoldRecords implements RecordDeclaration {
                                 Match.LAST,
                                 listed(
                                         "SELECT id AS hold, about AS person, grounds, set_by AS actor, set_at AS \"setAt\" FROM keeping_hold"),
-                                HoldRecords::said)
+                                HoldRecords::auditedValue)
                         .since(GROUNDS, "setAt"),
                 new Comparison(
                                 HOLD,
@@ -69,12 +69,12 @@ class HoldRecords implements RecordDeclaration {
                                         SELECT id AS hold, lifted_for AS grounds, lifted_by AS actor, lifted_at AS "settledAt" FROM keeping_hold
                                         WHERE lifted_at IS NOT NULL
                                         """),
-                                HoldRecords::said)
+                                HoldRecords::auditedValue)
                         .since(GROUNDS, "settledAt"));
     }
 
     /** Skips values with erased text, which is gone from both the row and the audit entry. */
-    private static @Nullable Object said(String event, @Nullable Object value) {
+    private static @Nullable Object auditedValue(String event, @Nullable Object value) {
         return ErasureTerms.areMarkedIn(value) ? UNTOLD : value;
     }
 

@@ -87,7 +87,7 @@ class InvitationTable {
     }
 
     /** Returns whether this call accepted the invitation. Of two concurrent calls, only one does. */
-    boolean takenUp(String token) {
+    boolean markAccepted(String token) {
         return jdbc.sql(
                                 """
                                 UPDATE invitation SET taken_up_at = :now
@@ -100,7 +100,7 @@ class InvitationTable {
     }
 
     /** Marks the invitation as accepted for a person who signed in without the link. */
-    void takenUp(UUID person) {
+    void markAccepted(UUID person) {
         jdbc.sql(
                         "UPDATE invitation SET taken_up_at = :now WHERE person = :person AND taken_up_at IS NULL AND withdrawn_at IS NULL")
                 .param("now", now())
@@ -119,7 +119,7 @@ class InvitationTable {
                 .update();
     }
 
-    void withdrawn(UUID person) {
+    void markWithdrawn(UUID person) {
         jdbc.sql("UPDATE invitation SET withdrawn_at = :now WHERE person = :person AND taken_up_at IS NULL")
                 .param("now", now())
                 .param("person", person)

@@ -21,7 +21,7 @@ import org.springframework.http.HttpStatus;
         operation = "invitation_invite",
         status = HttpStatus.CREATED,
         customPage = true)
-public class InvitePerson implements InputCommand<None, InvitePerson.InvitedPerson, PersonInvitations.Sent> {
+public class InvitePerson implements InputCommand<None, InvitePerson.InvitedPerson, PersonInvitations.IssuedInvitation> {
 
     /**
      * @param seat a vacant seat for the person
@@ -48,7 +48,7 @@ public class InvitePerson implements InputCommand<None, InvitePerson.InvitedPers
     }
 
     @Override
-    public PersonInvitations.Sent execute(None none, InvitedPerson input, InputCheck check) {
+    public PersonInvitations.IssuedInvitation execute(None none, InvitedPerson input, InputCheck check) {
         return invitations.invite(new PersonInvitations.NewInvitation(
                 Objects.requireNonNullElse(input.displayName, ""),
                 Objects.requireNonNullElse(input.email, ""),

@@ -82,11 +82,11 @@ public class PersonInvitations {
 
     /** @param path the page on which the invitation is accepted; null if the link was mailed */
     @Schema(name = "Sent")
-    public record Sent(UUID person, String username, @Secret @Nullable String path, Instant expiresAt) {}
+    public record IssuedInvitation(UUID person, String username, @Secret @Nullable String path, Instant expiresAt) {}
 
     /** Whether links go by mail. */
     public boolean byMail() {
-        return mail.leaves();
+        return mail.enabled();
     }
 
     public List<SeatsToFill.VacantSeat> vacantSeats() {
@@ -137,7 +137,7 @@ public class PersonInvitations {
                 .toList();
     }
 
-    public Sent invite(NewInvitation asked) {
+    public IssuedInvitation invite(NewInvitation asked) {
         rules.check(asked).enforce();
         UUID seat = asked.seat();
         UUID person = register.add(new PeopleRegister.NewPerson(
@@ -146,7 +146,7 @@ public class PersonInvitations {
                 asked.email(),
                 rules.rolesWith(asked)));
         if (seat != null) {
-            seats.forEach(it -> it.give(seat, person));
+            seats.forEach(it -> it.assign(seat, person));
         }
         return send(person, asked.email().isBlank(), asked.language());
     }
@@ -159,12 +159,12 @@ public class PersonInvitations {
         return invitation;
     }
 
-    Sent send(UUID id, boolean byHand, @Nullable String language) {
+    IssuedInvitation send(UUID id, boolean byHand, @Nullable String language) {
         PersonView person = people.find(id).orElseThrow();
         PersonView by = people.current();
         String token = SecretToken.random();
         Instant expires = clock.instant().plus(settings.invitationLifetime());
-        boolean mailed = mail.leaves() && !byHand;
+        boolean mailed = mail.enabled() && !byHand;
         table.put(id, token, by.id(), expires, mailed);
         auditLog.record(entry(EVENT, person.displayName(), id).with("until", expires.toString()));
         String path = "/invitation?token=" + token;
@@ -183,7 +183,7 @@ public class PersonInvitations {
                                     Math.max(1, settings.invitationLifetime().toDays()))),
                     path);
         }
-        return new Sent(id, person.username(), mailed ? null : path, expires);
+        return new IssuedInvitation(id, person.username(), mailed ? null : path, expires);
     }
 
     static AuditEntry entry(String event, String name, UUID person) {

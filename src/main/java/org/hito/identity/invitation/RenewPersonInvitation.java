@@ -22,11 +22,11 @@ import org.springframework.http.HttpStatus;
         status = HttpStatus.CREATED,
         customPage = true)
 public class RenewPersonInvitation
-        implements InputCommand<PersonId, RenewPersonInvitation.AnotherLink, PersonInvitations.Sent> {
+        implements InputCommand<PersonId, RenewPersonInvitation.RenewalRequest, PersonInvitations.IssuedInvitation> {
 
     /** @param byHand whether the response contains the link instead of a mail */
     @Schema(name = "AnotherLink")
-    public record AnotherLink(@Nullable Boolean byHand) {}
+    public record RenewalRequest(@Nullable Boolean byHand) {}
 
     private final PersonInvitations invitations;
     private final PeopleRegister register;
@@ -44,7 +44,7 @@ public class RenewPersonInvitation
     }
 
     @Override
-    public PersonInvitations.Sent execute(PersonId id, AnotherLink input, InputCheck check) {
+    public PersonInvitations.IssuedInvitation execute(PersonId id, RenewalRequest input, InputCheck check) {
         UUID person = id.value();
         Invitation before = invitations.open(person);
         if (before.state() == Invitation.State.WITHDRAWN) {

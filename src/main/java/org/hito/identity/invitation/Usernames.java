@@ -42,12 +42,12 @@ class Usernames {
 
     static String wanted(String displayName, String email) {
         String own = plain(email.strip().replaceFirst("@.*", ""));
-        String name = own.length() < 2 ? plain(spoken(displayName)) : own;
+        String name = own.length() < 2 ? plain(shortName(displayName)) : own;
         return name.length() < 2 ? "persona" : name;
     }
 
     /** The first name and one surname. In a name of four or more words, that is the second to last. */
-    private static String spoken(String displayName) {
+    private static String shortName(String displayName) {
         List<String> words = Arrays.stream(PlainName.of(displayName).split(" "))
                 .filter(it -> !PARTICLES.contains(it))
                 .toList();

@@ -63,7 +63,7 @@ public class WithdrawPersonInvitation implements ButtonCommand<PersonId, None> {
         if (invitation.state() == Invitation.State.WITHDRAWN) {
             throw StateMoved.slip("problem.invitation-withdrawn");
         }
-        table.withdrawn(person);
+        table.markWithdrawn(person);
         seats.forEach(it -> it.vacate(person));
         auditLog.record(PersonInvitations.entry("identity.invitation-withdrawn", invitation.displayName(), person));
         register.change(person, new PeopleRegister.Change(null, null, null, false, null));

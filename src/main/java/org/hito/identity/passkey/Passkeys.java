@@ -41,7 +41,7 @@ public class Passkeys implements SecondFactor, IdentityCheckSource {
     private static final Set<Role> BOUND = Set.of(Role.ADMINISTRATOR, Role.SECRETARY, Role.AUDITOR);
 
     private final PasskeyTable table;
-    private final Ceremony ceremony;
+    private final WebAuthnCeremony webAuthnCeremony;
     private final PasskeyRule rule;
     private final People people;
     private final ObjectProvider<SeatsOfPerson> seats;
@@ -51,7 +51,7 @@ public class Passkeys implements SecondFactor, IdentityCheckSource {
 
     Passkeys(
             PasskeyTable table,
-            Ceremony ceremony,
+            WebAuthnCeremony webAuthnCeremony,
             PasskeyRule rule,
             People people,
             ObjectProvider<SeatsOfPerson> seats,
@@ -59,7 +59,7 @@ public class Passkeys implements SecondFactor, IdentityCheckSource {
             AuditLog auditLog,
             NewCredentials credentials) {
         this.table = table;
-        this.ceremony = ceremony;
+        this.webAuthnCeremony = webAuthnCeremony;
         this.rule = rule;
         this.people = people;
         this.seats = seats;
@@ -73,17 +73,17 @@ public class Passkeys implements SecondFactor, IdentityCheckSource {
     }
 
     @Override
-    public boolean askedOf(PersonView person, boolean reachable) {
+    public boolean requiredFor(PersonView person, boolean reachable) {
         return switch (rule.now()) {
             case OFF -> false;
             case OFFERED -> has(person.id());
             // If the browser cannot create a passkey here, a person without one is not locked out.
-            case DEMANDED -> has(person.id()) || reachable && bound(person);
+            case DEMANDED -> has(person.id()) || reachable && isPrivileged(person);
         };
     }
 
     /** Whether the passkey requirement covers the person: administrators, auditors, secretaries and chairs. */
-    private boolean bound(PersonView person) {
+    private boolean isPrivileged(PersonView person) {
         return person.roles().stream().anyMatch(BOUND::contains)
                 || seats.stream()
                         .flatMap(it -> it.seatsOf(person.id()).stream())
@@ -109,8 +109,8 @@ public class Passkeys implements SecondFactor, IdentityCheckSource {
     }
 
     /** Whether the current user must have a passkey. */
-    public boolean demanded() {
-        return rule.now() == PasskeyRule.Use.DEMANDED && bound(people.current());
+    public boolean requiredForCurrentUser() {
+        return rule.now() == PasskeyRule.Use.DEMANDED && isPrivileged(people.current());
     }
 
     /** @return whether the authenticator's response was valid */
@@ -120,9 +120,9 @@ public class Passkeys implements SecondFactor, IdentityCheckSource {
             PublicKeyCredentialCreationOptions asked,
             PublicKeyCredential<AuthenticatorAttestationResponse> answer,
             String label,
-            Site site) {
+            PasskeyOrigin passkeyOrigin) {
         mustBeOffered();
-        boolean made = ceremony.made(asked, answer, checked(label), site);
+        boolean made = webAuthnCeremony.register(asked, answer, checked(label), passkeyOrigin);
         if (made) {
             currentActor.as(Actor.person(person.id()), () -> {
                 auditLog.record(entry("identity.passkey-added", person));
@@ -135,12 +135,12 @@ public class Passkeys implements SecondFactor, IdentityCheckSource {
 
     /** @return whether the response proves a passkey of that person */
     @Transactional
-    public boolean shown(
+    public boolean verify(
             PersonView person,
             PublicKeyCredentialRequestOptions asked,
             PublicKeyCredential<AuthenticatorAssertionResponse> answer,
-            Site site) {
-        return ceremony.shown(asked, answer, person.id(), site);
+            PasskeyOrigin passkeyOrigin) {
+        return webAuthnCeremony.verify(asked, answer, person.id(), passkeyOrigin);
     }
 
     @Transactional
@@ -157,7 +157,7 @@ public class Passkeys implements SecondFactor, IdentityCheckSource {
         if (mine.stream().noneMatch(it -> it.id().equals(id))) {
             throw new NotFound("problem.passkey-not-found");
         }
-        if (mine.size() == 1 && demanded()) {
+        if (mine.size() == 1 && requiredForCurrentUser()) {
             throw new StateMoved("problem.passkey-last");
         }
         table.remove(me.id(), id);

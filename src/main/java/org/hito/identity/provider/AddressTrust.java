@@ -36,7 +36,7 @@ record AddressTrust(@Nullable String configuredIssuer) {
     }
 
     /** The account's address in lower case, if the provider vouches for it. */
-    Optional<String> address(ProvenAccount account) {
+    Optional<String> address(VerifiedAccount account) {
         Optional<String> address = isEntra(account.issuer())
                 ? entraAddress(account)
                 : account.text("email").filter(it -> is(account, "email_verified", "true"));
@@ -44,7 +44,7 @@ record AddressTrust(@Nullable String configuredIssuer) {
     }
 
     /** Google also verifies a private account that was made with a work address; only {@code hd} proves the organisation. */
-    boolean belongsTo(ProvenAccount account, String domain) {
+    boolean belongsTo(VerifiedAccount account, String domain) {
         return address(account)
                         .filter(it -> it.endsWith("@" + domain.toLowerCase(Locale.ROOT)))
                         .isPresent()
@@ -55,7 +55,7 @@ record AddressTrust(@Nullable String configuredIssuer) {
      * Entra sends no {@code email_verified}. The administrators of the configured tenant control the addresses of its members. A
      * guest's address counts only with {@code xms_edov}, Entra's optional claim that the owner of the domain is verified.
      */
-    private Optional<String> entraAddress(ProvenAccount account) {
+    private Optional<String> entraAddress(VerifiedAccount account) {
         Optional<String> tenant = tenant(account.issuer());
         if (!isSingleTenant() || !tenant.equals(tenant(configuredIssuer))) {
             return Optional.empty();
@@ -75,7 +75,7 @@ record AddressTrust(@Nullable String configuredIssuer) {
                 .map(it -> it.group(1).toLowerCase(Locale.ROOT));
     }
 
-    private static boolean is(ProvenAccount account, String claim, String value) {
+    private static boolean is(VerifiedAccount account, String claim, String value) {
         Object given = account.claims().get(claim);
         return given != null && value.equalsIgnoreCase(given.toString());
     }

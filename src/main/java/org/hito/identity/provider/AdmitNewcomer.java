@@ -51,6 +51,6 @@ public class AdmitNewcomer implements InputCommand<UUID, AdmitNewcomer.GivenRole
 
     @Override
     public String execute(UUID newcomer, GivenRoles input, InputCheck check) {
-        return newcomers.letIn(newcomer, Objects.requireNonNullElse(input.roles, Set.of()));
+        return newcomers.admit(newcomer, Objects.requireNonNullElse(input.roles, Set.of()));
     }
 }

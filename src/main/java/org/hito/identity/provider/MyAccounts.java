@@ -13,13 +13,13 @@ public class MyAccounts {
 
     public static final String PAGE = "/me/accounts";
 
-    private final JoinedAccounts accounts;
-    private final Providers providers;
+    private final LinkedAccountTable accounts;
+    private final IdentityProviders identityProviders;
     private final CurrentActor currentActor;
 
-    MyAccounts(JoinedAccounts accounts, Providers providers, CurrentActor currentActor) {
+    MyAccounts(LinkedAccountTable accounts, IdentityProviders identityProviders, CurrentActor currentActor) {
         this.accounts = accounts;
-        this.providers = providers;
+        this.identityProviders = identityProviders;
         this.currentActor = currentActor;
     }
 
@@ -32,7 +32,7 @@ public class MyAccounts {
     public List<MyAccount> mine() {
         return accounts.of(currentActor.person()).stream()
                 .map(it ->
-                        new MyAccount(it.id(), providers.name(it.provider()), it.label(), it.joinedAt(), it.lastAt()))
+                        new MyAccount(it.id(), identityProviders.name(it.provider()), it.label(), it.joinedAt(), it.lastAt()))
                 .toList();
     }
 }

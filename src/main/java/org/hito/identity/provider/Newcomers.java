@@ -13,7 +13,7 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
 import org.hito.identity.People;
-import org.hito.identity.PeopleByRule;
+import org.hito.identity.AccountProvisioning;
 import org.hito.identity.PeopleRegister;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
@@ -36,25 +36,25 @@ public class Newcomers {
     private static final int MOST = 100;
 
     private final JdbcClient jdbc;
-    private final Providers providers;
+    private final IdentityProviders identityProviders;
     private final People people;
-    private final PeopleByRule byRule;
+    private final AccountProvisioning byRule;
     private final PeopleRegister register;
-    private final JoinedAccounts accounts;
+    private final LinkedAccountTable accounts;
     private final AuditLog auditLog;
     private final Clock clock;
 
     Newcomers(
             JdbcClient jdbc,
-            Providers providers,
+            IdentityProviders identityProviders,
             People people,
-            PeopleByRule byRule,
+            AccountProvisioning byRule,
             PeopleRegister register,
-            JoinedAccounts accounts,
+            LinkedAccountTable accounts,
             AuditLog auditLog,
             Clock clock) {
         this.jdbc = jdbc;
-        this.providers = providers;
+        this.identityProviders = identityProviders;
         this.people = people;
         this.byRule = byRule;
         this.register = register;
@@ -77,7 +77,7 @@ public class Newcomers {
         if (!people.current().has(Role.AUDITOR)) {
             people.require(Role.ADMINISTRATOR);
         }
-        if (providers.names().isEmpty()) {
+        if (identityProviders.names().isEmpty()) {
             return List.of();
         }
         return jdbc
@@ -91,12 +91,12 @@ public class Newcomers {
                 .query(NEWCOMER)
                 .list()
                 .stream()
-                .map(it -> it.of(providers.name(it.provider)))
+                .map(it -> it.of(identityProviders.name(it.provider)))
                 .toList();
     }
 
     /** Records a sign-in attempt. Only the first is written to the audit log, without the name. */
-    void came(ProvenAccount account) {
+    void recordAttempt(VerifiedAccount account) {
         OffsetDateTime now = at(clock.instant());
         jdbc.sql("DELETE FROM newcomer WHERE last_at < :old")
                 .param("old", at(clock.instant().minus(KEPT)))
@@ -128,12 +128,12 @@ public class Newcomers {
                     .param("now", now)
                     .update();
             auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "identity.newcomer-turned-away")
-                    .with("provider", providers.name(account.provider())));
+                    .with("provider", identityProviders.name(account.provider())));
         }
     }
 
     /** Removes a newcomer who now has an account. */
-    void arrived(ProvenAccount account) {
+    void remove(VerifiedAccount account) {
         jdbc.sql("DELETE FROM newcomer WHERE issuer = :issuer AND subject = :subject")
                 .param("issuer", account.issuer())
                 .param("subject", account.subject())
@@ -141,10 +141,10 @@ public class Newcomers {
     }
 
     /** Creates an account for a newcomer, whose next sign-in at the provider then succeeds. */
-    String letIn(UUID id, Set<Role> roles) {
-        ProvenAccount account = jdbc.sql("SELECT * FROM newcomer WHERE id = :id FOR UPDATE")
+    String admit(UUID id, Set<Role> roles) {
+        VerifiedAccount account = jdbc.sql("SELECT * FROM newcomer WHERE id = :id FOR UPDATE")
                 .param("id", id)
-                .query((row, n) -> new ProvenAccount(
+                .query((row, n) -> new VerifiedAccount(
                         row.getString("provider"),
                         row.getString("issuer"),
                         row.getString("subject"),
@@ -153,12 +153,12 @@ public class Newcomers {
                 .orElseThrow(() -> new NotFound("problem.newcomer-not-found"));
         PersonView person = byRule.open(account.username(), account.displayName(), account.email());
         accounts.add(person.id(), account);
-        arrived(account);
+        remove(account);
         auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "identity.newcomer-let-in")
                 .with("person", person.id().toString())
                 .with("name", person.displayName())
                 .with("username", person.username())
-                .with("provider", providers.name(account.provider())));
+                .with("provider", identityProviders.name(account.provider())));
         register.change(person.id(), new PeopleRegister.Change(null, null, roles, null, null));
         return person.displayName();
     }

@@ -14,21 +14,21 @@ import org.springframework.transaction.annotation.Transactional;
 @Component
 public class ProviderChecks implements IdentityCheckSource {
 
-    private final JoinedAccounts accounts;
-    private final Providers providers;
+    private final LinkedAccountTable accounts;
+    private final IdentityProviders identityProviders;
 
-    ProviderChecks(JoinedAccounts accounts, Providers providers) {
+    ProviderChecks(LinkedAccountTable accounts, IdentityProviders identityProviders) {
         this.accounts = accounts;
-        this.providers = providers;
+        this.identityProviders = identityProviders;
     }
 
     @Override
     public List<Offer> offers(UUID person, Instant signedInAt) {
-        List<JoinedAccounts.Joined> linked = providers.names().isEmpty() ? List.of() : accounts.of(person);
+        List<LinkedAccountTable.LinkedAccount> linked = identityProviders.names().isEmpty() ? List.of() : accounts.of(person);
         return linked.stream()
-                .map(JoinedAccounts.Joined::provider)
+                .map(LinkedAccountTable.LinkedAccount::provider)
                 .distinct()
-                .filter(providers.names()::containsKey)
+                .filter(identityProviders.names()::containsKey)
                 .filter(provider -> linked.stream()
                         .noneMatch(it ->
                                 it.provider().equals(provider) && it.joinedAt().isAfter(signedInAt)))
@@ -37,12 +37,12 @@ public class ProviderChecks implements IdentityCheckSource {
     }
 
     public IdentityCheck check(String provider) {
-        return new IdentityCheck(IdentityCheck.CheckMethod.PROVIDER, providers.name(provider));
+        return new IdentityCheck(IdentityCheck.CheckMethod.PROVIDER, identityProviders.name(provider));
     }
 
     /** The message key that says why this sign-in does not prove the person's identity, or empty if it does. */
     @Transactional
-    public Optional<String> problem(UUID person, ProvenAccount account) {
+    public Optional<String> problem(UUID person, VerifiedAccount account) {
         if (accounts.of(account).filter(it -> it.person().equals(person)).isEmpty()) {
             return Optional.of("identity.check.other-account");
         }
@@ -50,7 +50,7 @@ public class ProviderChecks implements IdentityCheckSource {
     }
 
     /** Both times come from the provider's clock. A token without the time of authentication proves nothing. */
-    private static boolean isFresh(ProvenAccount account) {
+    private static boolean isFresh(VerifiedAccount account) {
         return account.claims().get("auth_time") instanceof Instant authenticated
                 && account.claims().get("iat") instanceof Instant issued
                 && authenticated.plus(IdentityChecks.LIFETIME).isAfter(issued);

@@ -21,14 +21,14 @@ record RoleRule(@Nullable Role role, String claim, String value) {
 
     private static final String ANY = "*";
 
-    boolean fits(ProvenAccount account, AddressTrust trust) {
+    boolean matches(VerifiedAccount account, AddressTrust trust) {
         if (claim.equals(MAIL_DOMAIN)) {
             return trust.belongsTo(account, value);
         }
         if (usesAddress()) {
             return trust.address(account).filter(value::equalsIgnoreCase).isPresent();
         }
-        return said(account.claims()).filter(this::is).isPresent();
+        return claimValue(account.claims()).filter(this::matchesValue).isPresent();
     }
 
     /** Whether the rule relies on a mail address, which counts only if the provider vouches for it. */
@@ -37,7 +37,7 @@ record RoleRule(@Nullable Role role, String claim, String value) {
     }
 
     /** Reads the claim. A claim whose own name contains dots, such as a URL, is found too. */
-    private Optional<Object> said(Map<String, Object> claims) {
+    private Optional<Object> claimValue(Map<String, Object> claims) {
         if (claims.containsKey(claim)) {
             return Optional.ofNullable(claims.get(claim));
         }
@@ -48,7 +48,7 @@ record RoleRule(@Nullable Role role, String claim, String value) {
         return Optional.ofNullable(found);
     }
 
-    private boolean is(Object said) {
+    private boolean matchesValue(Object said) {
         return value.equals(ANY)
                 || (said instanceof Collection<?> many
                         ? many.stream().anyMatch(it -> value.equals(String.valueOf(it)))

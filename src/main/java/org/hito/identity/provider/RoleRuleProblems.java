@@ -8,12 +8,12 @@ import org.springframework.stereotype.Component;
 public class RoleRuleProblems {
 
     private final RoleRules rules;
-    private final Providers providers;
-    private final JoinedAccounts accounts;
+    private final IdentityProviders identityProviders;
+    private final LinkedAccountTable accounts;
 
-    RoleRuleProblems(RoleRules rules, Providers providers, JoinedAccounts accounts) {
+    RoleRuleProblems(RoleRules rules, IdentityProviders identityProviders, LinkedAccountTable accounts) {
         this.rules = rules;
-        this.providers = providers;
+        this.identityProviders = identityProviders;
         this.accounts = accounts;
     }
 
@@ -22,13 +22,13 @@ public class RoleRuleProblems {
 
     /** Names of the Entra providers whose mail address rules match nobody, because they accept more than one tenant. */
     public List<String> withoutSingleTenant() {
-        return rules.withoutSingleTenant().stream().map(providers::name).toList();
+        return rules.withoutSingleTenant().stream().map(identityProviders::name).toList();
     }
 
     public List<GroupOverage> groupOverages() {
-        return providers.names().keySet().stream()
+        return identityProviders.names().keySet().stream()
                 .filter(rules::usesGroups)
-                .map(it -> new GroupOverage(providers.name(it), accounts.withGroupOverage(it)))
+                .map(it -> new GroupOverage(identityProviders.name(it), accounts.withGroupOverage(it)))
                 .filter(it -> !it.people().isEmpty())
                 .toList();
     }

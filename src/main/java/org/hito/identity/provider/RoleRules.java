@@ -43,19 +43,19 @@ class RoleRules {
                             ResolvableType.forClassWithGenerics(List.class, String.class))));
 
     private final Map<String, List<RoleRule>> byProvider = new TreeMap<>();
-    private final Providers providers;
+    private final IdentityProviders identityProviders;
 
-    RoleRules(Environment settings, Providers providers) {
-        this.providers = providers;
+    RoleRules(Environment settings, IdentityProviders identityProviders) {
+        this.identityProviders = identityProviders;
         read(settings).forEach((provider, roles) -> {
-            if (!providers.names().containsKey(provider)) {
+            if (!identityProviders.names().containsKey(provider)) {
                 throw new StartupRefused("%s.%s gives roles to people of a provider that is not set up. Set up: %s."
                         .formatted(
                                 SETTING,
                                 provider,
-                                providers.names().isEmpty()
+                                identityProviders.names().isEmpty()
                                         ? "none"
-                                        : String.join(", ", providers.names().keySet())));
+                                        : String.join(", ", identityProviders.names().keySet())));
             }
             List<RoleRule> rules = new ArrayList<>();
             roles.forEach((role, texts) ->
@@ -72,24 +72,24 @@ class RoleRules {
     /** Ids of the Entra providers that have a mail address rule but accept more than one tenant. */
     List<String> withoutSingleTenant() {
         return byProvider.keySet().stream()
-                .filter(it -> providers.isEntra(it) && !providers.trust(it).isSingleTenant())
+                .filter(it -> identityProviders.isEntra(it) && !identityProviders.trust(it).isSingleTenant())
                 .filter(it -> of(it).anyMatch(RoleRule::usesAddress))
                 .toList();
     }
 
     boolean usesGroups(String provider) {
-        return of(provider).anyMatch(it -> it.claim().equals(ProvenAccount.GROUPS));
+        return of(provider).anyMatch(it -> it.claim().equals(VerifiedAccount.GROUPS));
     }
 
     /** Whether a rule admits this user without an existing Hito account. */
-    boolean letIn(ProvenAccount account) {
-        return fitting(account).findAny().isPresent();
+    boolean admits(VerifiedAccount account) {
+        return matching(account).findAny().isPresent();
     }
 
     /** Each role with the first rule that gives it. */
-    Map<Role, String> roles(ProvenAccount account) {
+    Map<Role, String> roles(VerifiedAccount account) {
         Map<Role, String> given = new EnumMap<>(Role.class);
-        fitting(account).forEach(it -> {
+        matching(account).forEach(it -> {
             if (it.role() != null) {
                 given.putIfAbsent(it.role(), account.provider() + ": " + it);
             }
@@ -97,8 +97,8 @@ class RoleRules {
         return given;
     }
 
-    private Stream<RoleRule> fitting(ProvenAccount account) {
-        return of(account.provider()).filter(it -> it.fits(account, providers.trust(account.provider())));
+    private Stream<RoleRule> matching(VerifiedAccount account) {
+        return of(account.provider()).filter(it -> it.matches(account, identityProviders.trust(account.provider())));
     }
 
     private Stream<RoleRule> of(String provider) {

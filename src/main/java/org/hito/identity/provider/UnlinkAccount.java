@@ -13,7 +13,7 @@ import org.hito.command.None;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.identity.OpenToFirms;
-import org.hito.identity.PeopleByRule;
+import org.hito.identity.AccountProvisioning;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
@@ -33,16 +33,16 @@ import org.springframework.http.HttpStatus;
 @Irreversible("confirm.unlink-account")
 public class UnlinkAccount implements ButtonCommand<UUID, None>, SubjectLoader<UUID> {
 
-    private final JoinedAccounts accounts;
-    private final Providers providers;
-    private final PeopleByRule byRule;
+    private final LinkedAccountTable accounts;
+    private final IdentityProviders identityProviders;
+    private final AccountProvisioning byRule;
     private final CurrentActor currentActor;
     private final AuditLog auditLog;
 
     UnlinkAccount(
-            JoinedAccounts accounts, Providers providers, PeopleByRule byRule, CurrentActor currentActor, AuditLog auditLog) {
+            LinkedAccountTable accounts, IdentityProviders identityProviders, AccountProvisioning byRule, CurrentActor currentActor, AuditLog auditLog) {
         this.accounts = accounts;
-        this.providers = providers;
+        this.identityProviders = identityProviders;
         this.byRule = byRule;
         this.currentActor = currentActor;
         this.auditLog = auditLog;
@@ -67,19 +67,19 @@ public class UnlinkAccount implements ButtonCommand<UUID, None>, SubjectLoader<U
     @Override
     public None execute(UUID id) {
         UUID person = currentActor.person();
-        List<JoinedAccounts.Joined> mine = accounts.of(person);
-        JoinedAccounts.Joined account = mine.stream()
+        List<LinkedAccountTable.LinkedAccount> mine = accounts.of(person);
+        LinkedAccountTable.LinkedAccount account = mine.stream()
                 .filter(it -> it.id().equals(id))
                 .findFirst()
                 .orElseThrow(() -> new NotFound("problem.account-not-found"));
         if (mine.size() == 1 && !byRule.hasPassword(person)) {
             throw new StateMoved("problem.only-way-in");
         }
-        byRule.follow(person, accounts.roles(id), Map.of());
+        byRule.syncRoles(person, accounts.roles(id), Map.of());
         accounts.remove(id);
         auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "identity.account-left")
                 .with("person", person.toString())
-                .with("provider", providers.name(account.provider())));
+                .with("provider", identityProviders.name(account.provider())));
         return None.NONE;
     }
 }

@@ -35,12 +35,12 @@ class FirstAdministratorApi {
             @Nullable String email) {}
 
     @Schema(name = "Made")
-    record Made(UUID id, String username, String displayName) {}
+    record CreatedAdministrator(UUID id, String username, String displayName) {}
 
     @PostMapping("/api/first-administrator")
     @ResponseStatus(HttpStatus.CREATED)
     @Operation(summary = "Create the first administrator of a new installation")
-    Made make(@RequestBody Claim claim, HttpServletRequest request) {
+    CreatedAdministrator make(@RequestBody Claim claim, HttpServletRequest request) {
         PersonView person = first.make(
                 new FirstAdministrator.Claim(
                         Objects.requireNonNullElse(claim.token, ""),
@@ -49,6 +49,6 @@ class FirstAdministratorApi {
                         claim.email == null || claim.email.isBlank() ? null : claim.email,
                         Objects.requireNonNullElse(claim.password, "")),
                 request.getRemoteAddr());
-        return new Made(person.id(), person.username(), person.displayName());
+        return new CreatedAdministrator(person.id(), person.username(), person.displayName());
     }
 }

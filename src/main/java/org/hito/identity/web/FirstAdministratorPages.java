@@ -3,7 +3,7 @@ package org.hito.identity.web;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.hito.command.NotACommand;
-import org.hito.identity.FieldsRefused;
+import org.hito.identity.InvalidAccountData;
 import org.hito.identity.FirstAdministrator;
 import org.hito.identity.FirstAdministrator.Claim;
 import org.hito.identity.PersonView;
@@ -55,8 +55,8 @@ class FirstAdministratorPages {
                     first.make(new Claim(token, username, displayName, email, password), request.getRemoteAddr());
             sessions.begin(person, request, response);
             return new ModelAndView("redirect:/");
-        } catch (FieldsRefused refused) {
-            return Refused.page("identity/first-administrator", refused)
+        } catch (InvalidAccountData refused) {
+            return FormErrorPage.page("identity/first-administrator", refused)
                     .addObject("entered", new Claim(token, username, displayName, email, ""));
         }
     }

@@ -36,7 +36,7 @@ class ForgottenPasswordPages {
 
     /** @param who username or mail address */
     @Schema(name = "Forgotten")
-    record Forgotten(@Nullable String who) {}
+    record PasswordResetRequest(@Nullable String who) {}
 
     @GetMapping("/forgotten-password")
     String show(@RequestParam @Nullable String to, Model model) {
@@ -57,9 +57,9 @@ class ForgottenPasswordPages {
             return page(who, to, model);
         }
         try {
-            forgotten.ask(who, OwnPath.checked(to), request.getRemoteAddr());
+            forgotten.requestLink(who, ReturnPath.checked(to), request.getRemoteAddr());
             redirect.addFlashAttribute("asked", true);
-            return "redirect:" + OwnPath.leadingTo("/forgotten-password", to);
+            return "redirect:" + ReturnPath.leadingTo("/forgotten-password", to);
         } catch (TooMany tooMany) {
             response.setStatus(HttpStatus.TOO_MANY_REQUESTS.value());
             response.setHeader(HttpHeaders.RETRY_AFTER, String.valueOf(tooMany.retryAfter()));
@@ -76,15 +76,15 @@ class ForgottenPasswordPages {
             summary = "Request a password reset link by mail",
             description =
                     "The response does not reveal whether the account exists. No link is sent without a mail server.")
-    void ask(@RequestBody Forgotten sent, HttpServletRequest request) {
-        forgotten.ask(Objects.requireNonNullElse(sent.who, ""), OwnPath.HOME, request.getRemoteAddr());
+    void ask(@RequestBody PasswordResetRequest sent, HttpServletRequest request) {
+        forgotten.requestLink(Objects.requireNonNullElse(sent.who, ""), ReturnPath.HOME, request.getRemoteAddr());
     }
 
     private String page(String who, @Nullable String to, Model model) {
-        model.addAttribute("to", OwnPath.checked(to));
+        model.addAttribute("to", ReturnPath.checked(to));
         model.addAttribute("who", who);
         model.addAttribute("byMail", forgotten.byMail());
-        model.addAttribute("whomToAsk", forgotten.whomToAsk());
+        model.addAttribute("whomToAsk", forgotten.administratorNames());
         return "identity/forgotten-password";
     }
 }

@@ -31,7 +31,7 @@ class FreshPersonFilter extends OncePerRequestFilter {
             SecurityContext context = SecurityContextHolder.createEmptyContext();
             Optional<PersonView> person = people.find(known.personId()).filter(PersonView::enabled);
             person.ifPresent(it -> {
-                context.setAuthentication(PersonAuthentication.now(it, null));
+                context.setAuthentication(PersonAuthentication.forRequest(it, null));
                 LoggedPerson.is(it.username());
             });
             SecurityContextHolder.setContext(context);

@@ -49,7 +49,7 @@ class MeApi {
         List<HeldSeat> held =
                 seats.stream().flatMap(it -> it.seatsOf(person.id()).stream()).toList();
         List<String> roles = Stream.concat(
-                        person.roles().stream().map(Enum::name).sorted(), SpokenRoles.of(held).stream())
+                        person.roles().stream().map(Enum::name).sorted(), SeatRoles.of(held).stream())
                 .toList();
         return new Me(
                 person.id(),

@@ -3,10 +3,10 @@ package org.hito.identity.web;
 import jakarta.servlet.http.HttpSession;
 import org.hito.command.Commands;
 import org.hito.identity.ChangeOwnPassword;
-import org.hito.identity.FieldsRefused;
+import org.hito.identity.InvalidAccountData;
 import org.hito.identity.FirmOfPerson;
 import org.hito.identity.OpenToFirms;
-import org.hito.identity.OtherWaysIn;
+import org.hito.identity.ExternalSignIns;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.SeatsOfPerson;
@@ -29,14 +29,14 @@ class MePages {
     private final People people;
     private final ObjectProvider<SeatsOfPerson> seats;
     private final FirmOfPerson firms;
-    private final OtherWaysIn others;
+    private final ExternalSignIns others;
     private final Commands commands;
 
     MePages(
             People people,
             ObjectProvider<SeatsOfPerson> seats,
             FirmOfPerson firms,
-            OtherWaysIn others,
+            ExternalSignIns others,
             Commands commands) {
         this.people = people;
         this.seats = seats;
@@ -69,8 +69,8 @@ class MePages {
                     new ChangeOwnPassword.Change(current, password));
             redirect.addFlashAttribute("notice", "identity.me.password-changed");
             return new ModelAndView("redirect:/me");
-        } catch (FieldsRefused refused) {
-            return filled(Refused.page("identity/me", refused));
+        } catch (InvalidAccountData refused) {
+            return filled(FormErrorPage.page("identity/me", refused));
         }
     }
 
@@ -78,7 +78,7 @@ class MePages {
         PersonView person = people.current();
         return page.addObject("me", person)
                 .addObject("firm", firms.of(person))
-                .addObject("others", others.offered(OwnPath.HOME))
+                .addObject("others", others.offered(ReturnPath.HOME))
                 .addObject(
                         "seats",
                         seats.stream()

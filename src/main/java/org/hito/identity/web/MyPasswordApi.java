@@ -31,19 +31,19 @@ class MyPasswordApi {
 
     /** @param token the secret of the link that an administrator created */
     @Schema(name = "ByLink")
-    record ByLink(@Secret @Nullable String token, @Secret @Nullable String password) {}
+    record PasswordLinkRequest(@Secret @Nullable String token, @Secret @Nullable String password) {}
 
     @PostMapping("/api/new-password")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     @Operation(summary = "Set a password with a one-time token")
-    void set(@RequestBody ByLink sent) {
+    void set(@RequestBody PasswordLinkRequest sent) {
         passwords.byLink(Objects.requireNonNullElse(sent.token, ""), Objects.requireNonNullElse(sent.password, ""));
     }
 
     @PostMapping("/api/new-password/decline")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     @Operation(summary = "Decline an invitation to a firm account")
-    void decline(@RequestBody ByLink sent) {
+    void decline(@RequestBody PasswordLinkRequest sent) {
         accounts.decline(Objects.requireNonNullElse(sent.token, ""));
     }
 }

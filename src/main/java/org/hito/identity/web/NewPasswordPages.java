@@ -3,7 +3,7 @@ package org.hito.identity.web;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.hito.command.NotACommand;
-import org.hito.identity.FieldsRefused;
+import org.hito.identity.InvalidAccountData;
 import org.hito.identity.FirmAccounts;
 import org.hito.identity.OpenToFirms;
 import org.hito.identity.PasswordChange;
@@ -43,7 +43,7 @@ class NewPasswordPages {
 
     @GetMapping
     String show(@RequestParam(defaultValue = "") String token, @RequestParam @Nullable String to, Model model) {
-        model.addAttribute("to", OwnPath.checked(to));
+        model.addAttribute("to", ReturnPath.checked(to));
         model.addAttribute("holder", person(token));
         model.addAttribute("token", token);
         return "identity/new-password";
@@ -63,11 +63,11 @@ class NewPasswordPages {
                     .ifPresent(it -> sessions.begin(it, request, response));
             redirect.addFlashAttribute("notice", "identity.new-password.done");
             return new ModelAndView("redirect:" + sessions.next(to, request));
-        } catch (FieldsRefused refused) {
-            return Refused.page("identity/new-password", refused)
+        } catch (InvalidAccountData refused) {
+            return FormErrorPage.page("identity/new-password", refused)
                     .addObject("holder", person(token))
                     .addObject("token", token)
-                    .addObject("to", OwnPath.checked(to));
+                    .addObject("to", ReturnPath.checked(to));
         }
     }
 
@@ -81,8 +81,8 @@ class NewPasswordPages {
 
     @ExceptionHandler
     ModelAndView gone(NotFound gone, HttpServletRequest request) {
-        return LinkGone.page("identity.link-gone.password")
-                .addObject("to", OwnPath.checked(request.getParameter("to")));
+        return ExpiredLinkPage.page("identity.link-gone.password")
+                .addObject("to", ReturnPath.checked(request.getParameter("to")));
     }
 
     private PersonView person(String token) {

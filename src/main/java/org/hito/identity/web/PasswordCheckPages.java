@@ -2,8 +2,8 @@ package org.hito.identity.web;
 
 import jakarta.servlet.http.HttpSession;
 import org.hito.command.NotACommand;
-import org.hito.identity.FieldsRefused;
-import org.hito.identity.FreshPassword;
+import org.hito.identity.InvalidAccountData;
+import org.hito.identity.PasswordConfirmation;
 import org.hito.identity.IdentityCheck;
 import org.hito.identity.NewCredentials;
 import org.hito.identity.OpenToFirms;
@@ -21,10 +21,10 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 @NotACommand(NotACommand.Reason.SIGN_IN)
 class PasswordCheckPages {
 
-    private final FreshPassword passwords;
+    private final PasswordConfirmation passwords;
     private final NewCredentials credentials;
 
-    PasswordCheckPages(FreshPassword passwords, NewCredentials credentials) {
+    PasswordCheckPages(PasswordConfirmation passwords, NewCredentials credentials) {
         this.passwords = passwords;
         this.credentials = credentials;
     }
@@ -37,13 +37,13 @@ class PasswordCheckPages {
             RedirectAttributes redirect) {
         try {
             if (!Idempotency.preparing(() -> passwords.isOfActing(current))) {
-                throw passwords.wrong();
+                throw passwords.wrongPasswordError();
             }
             credentials.presented(session, IdentityCheck.CheckMethod.PASSWORD);
-        } catch (FieldsRefused refused) {
+        } catch (InvalidAccountData refused) {
             redirect.addFlashAttribute(
                     "passwordProblem", refused.errors().get(0).message());
         }
-        return "redirect:" + OwnPath.checked(to);
+        return "redirect:" + ReturnPath.checked(to);
     }
 }

@@ -46,7 +46,7 @@ class PeopleApi {
 
     @GetMapping("/{id}/tokens")
     @Operation(summary = "List a person's tokens")
-    List<Tokens.Listed> tokens(@PathVariable UUID id) {
+    List<Tokens.TokenSummary> tokens(@PathVariable UUID id) {
         return directory.detail(id).tokens();
     }
 }

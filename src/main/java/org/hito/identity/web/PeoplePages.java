@@ -8,9 +8,9 @@ import org.hito.command.None;
 import org.hito.command.Target;
 import org.hito.identity.AddPerson;
 import org.hito.identity.ChangePerson;
-import org.hito.identity.FieldsRefused;
+import org.hito.identity.InvalidAccountData;
 import org.hito.identity.MakePasswordLink;
-import org.hito.identity.OtherWaysIn;
+import org.hito.identity.ExternalSignIns;
 import org.hito.identity.People;
 import org.hito.identity.PeopleDirectory;
 import org.hito.identity.PeopleDirectory.WithSeats;
@@ -44,11 +44,11 @@ class PeoplePages {
 
     private final PeopleDirectory directory;
     private final People people;
-    private final OtherWaysIn others;
+    private final ExternalSignIns others;
     private final Commands commands;
     private final Lists lists;
 
-    PeoplePages(PeopleDirectory directory, People people, OtherWaysIn others, Commands commands, Lists lists) {
+    PeoplePages(PeopleDirectory directory, People people, ExternalSignIns others, Commands commands, Lists lists) {
         this.directory = directory;
         this.people = people;
         this.others = others;
@@ -90,7 +90,7 @@ class PeoplePages {
         list.filter(PageFilter.search("q", "identity.people.search"))
                 .filter(PageFilter.select("role", "identity.field.role", Role.values(), "Role"))
                 .addTo(model);
-        model.addAttribute("others", others.offered(OwnPath.HOME));
+        model.addAttribute("others", others.offered(ReturnPath.HOME));
         return "identity/people";
     }
 
@@ -113,8 +113,8 @@ class PeoplePages {
         try {
             var input = new AddPerson.PersonAdded(username, displayName, email, roles, firm);
             return withLink(commands.run(AddPerson.class, Target.NONE, input).value());
-        } catch (FieldsRefused refused) {
-            return Refused.page("identity/person-new", refused).addObject("entered", entered);
+        } catch (InvalidAccountData refused) {
+            return FormErrorPage.page("identity/person-new", refused).addObject("entered", entered);
         }
     }
 
@@ -142,8 +142,8 @@ class PeoplePages {
                     new ChangePerson.PersonChanged(displayName, email, roles, enabled, firm));
             boolean revoked = before != null && !before.equalsIgnoreCase(email.strip());
             return saved(id, revoked ? "identity.person.address-changed" : "identity.person.saved", redirect);
-        } catch (FieldsRefused refused) {
-            return Refused.page("identity/person", refused).addObject("detail", directory.detail(id));
+        } catch (InvalidAccountData refused) {
+            return FormErrorPage.page("identity/person", refused).addObject("detail", directory.detail(id));
         }
     }
 
@@ -166,8 +166,8 @@ class PeoplePages {
         try {
             commands.run(SetPersonPassword.class, Target.of(id), new SetPersonPassword.NewPassword(password));
             return saved(id, "identity.person.password-set", redirect);
-        } catch (FieldsRefused refused) {
-            return Refused.page("identity/person", refused).addObject("detail", directory.detail(id));
+        } catch (InvalidAccountData refused) {
+            return FormErrorPage.page("identity/person", refused).addObject("detail", directory.detail(id));
         }
     }
 

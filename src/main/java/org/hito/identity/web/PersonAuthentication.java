@@ -25,12 +25,12 @@ public final class PersonAuthentication extends AbstractAuthenticationToken {
     }
 
     /** The form that is stored in the session. */
-    static PersonAuthentication toKeep(PersonView person) {
+    static PersonAuthentication forSession(PersonView person) {
         return new PersonAuthentication(new SignedInPerson(person.id(), person.username(), null), List.of());
     }
 
     /** The form for one request, with the person's current roles as authorities. */
-    public static PersonAuthentication now(PersonView person, @Nullable UUID token) {
+    public static PersonAuthentication forRequest(PersonView person, @Nullable UUID token) {
         return new PersonAuthentication(
                 new SignedInPerson(person.id(), person.username(), token),
                 person.roles().stream()

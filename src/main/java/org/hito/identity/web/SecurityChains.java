@@ -101,7 +101,7 @@ class SecurityChains {
 
     @Bean
     @Order(2)
-    SecurityFilterChain api(HttpSecurity http, Tokens tokens, KnownPages known, ProblemAnswers answers) {
+    SecurityFilterChain api(HttpSecurity http, Tokens tokens, ControllerPathMatcher known, ProblemAnswers answers) {
         return stateless(http.securityMatcher("/api", "/api/**"))
                 .headers(SecurityHeaders::write)
                 .addFilterBefore(new TokenFilter(tokens, answers), AnonymousAuthenticationFilter.class)
@@ -140,7 +140,7 @@ class SecurityChains {
     SecurityFilterChain pages(
             HttpSecurity http,
             People people,
-            KnownPages known,
+            ControllerPathMatcher known,
             ProblemAnswers answers,
             SecurityContextRepository contexts,
             CsrfTokenRepository csrfTokens) {

@@ -8,7 +8,7 @@ import org.hito.command.Commands;
 import org.hito.command.Target;
 import org.hito.identity.ChangeServiceAccount;
 import org.hito.identity.CreateServiceAccount;
-import org.hito.identity.FieldsRefused;
+import org.hito.identity.InvalidAccountData;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.identity.ServiceAccount;
@@ -70,8 +70,8 @@ class ServiceAccountPages {
     ModelAndView create(AccountForm form, @RequestParam(defaultValue = "") String q, RedirectAttributes redirect) {
         try {
             return saved(commands.run(CreateServiceAccount.class, Target.NONE, form.toInput()), redirect);
-        } catch (FieldsRefused refused) {
-            return form(Refused.page(VIEW, refused), null, form.toInput(), q);
+        } catch (InvalidAccountData refused) {
+            return form(FormErrorPage.page(VIEW, refused), null, form.toInput(), q);
         }
     }
 
@@ -91,8 +91,8 @@ class ServiceAccountPages {
             RedirectAttributes redirect) {
         try {
             return saved(commands.run(ChangeServiceAccount.class, Target.of(id), form.toInput()), redirect);
-        } catch (FieldsRefused refused) {
-            return form(Refused.page(VIEW, refused), accounts.get(id), form.toInput(), q);
+        } catch (InvalidAccountData refused) {
+            return form(FormErrorPage.page(VIEW, refused), accounts.get(id), form.toInput(), q);
         }
     }
 

@@ -90,7 +90,7 @@ public class Sessions {
      * Whether browsers support passkeys at this address: over HTTPS or on localhost, and with a host name rather than an IP
      * address.
      */
-    public static boolean knowPasskeys(HttpServletRequest request) {
+    public static boolean supportsPasskeys(HttpServletRequest request) {
         String host = request.getServerName();
         return !NUMBER.matcher(host).matches() && (request.isSecure() || host.endsWith("localhost"));
     }
@@ -122,7 +122,7 @@ public class Sessions {
             @Nullable CheckMethod method,
             HttpServletRequest request,
             HttpServletResponse response) {
-        if (second.stream().anyMatch(it -> it.askedOf(person, knowPasskeys(request)))) {
+        if (second.stream().anyMatch(it -> it.requiredFor(person, supportsPasskeys(request)))) {
             end(request, response);
             request.getSession().setAttribute(HALF_IN, new HalfIn(person.id(), elsewhere, clock.instant(), method));
         } else {
@@ -132,29 +132,29 @@ public class Sessions {
 
     /** The page to open after {@link #begin}: the requested one, preceded by the second factor if that is needed. */
     public String next(@Nullable String to, HttpServletRequest request) {
-        return half(request).isPresent() ? OwnPath.leadingTo(SECOND_STEP, to) : OwnPath.checked(to);
+        return partialSignIn(request).isPresent() ? ReturnPath.leadingTo(SECOND_STEP, to) : ReturnPath.checked(to);
     }
 
     /** Whether the person is required to have a second factor and has none yet. */
     boolean mustCreateSecondFactor(PersonView person) {
-        return second.stream().anyMatch(it -> it.askedOf(person, true) && !it.has(person.id()));
+        return second.stream().anyMatch(it -> it.requiredFor(person, true) && !it.has(person.id()));
     }
 
     /** The person whose second factor is pending in this browser. This state expires after a short time. */
-    public Optional<PersonView> halfIn(HttpServletRequest request) {
-        return half(request).flatMap(it -> people.find(it.person)).filter(PersonView::enabled);
+    public Optional<PersonView> awaitingSecondFactor(HttpServletRequest request) {
+        return partialSignIn(request).flatMap(it -> people.find(it.person)).filter(PersonView::enabled);
     }
 
     /** Whether the first step of the sign-in was strong enough to create the required passkey. */
     public boolean mayCreateSecondFactor(HttpServletRequest request) {
-        return half(request)
+        return partialSignIn(request)
                 .filter(it -> it.method != null && credentials.proves(it.person, it.method))
                 .isPresent();
     }
 
     /** Completes the sign-in after the second factor. */
     public void complete(PersonView person, HttpServletRequest request, HttpServletResponse response) {
-        enter(person, half(request).map(HalfIn::elsewhere).orElse(null), CheckMethod.PASSKEY, request, response);
+        enter(person, partialSignIn(request).map(HalfIn::elsewhere).orElse(null), CheckMethod.PASSKEY, request, response);
     }
 
     /** Discards any existing session and its id, to prevent session fixation. */
@@ -165,13 +165,13 @@ public class Sessions {
             HttpServletRequest request,
             HttpServletResponse response) {
         if (elsewhere == null) {
-            signIn.began(person);
+            signIn.recordSignIn(person);
         } else {
-            signIn.began(person, elsewhere.name);
+            signIn.recordSignIn(person, elsewhere.name);
         }
         end(request, response);
         SecurityContext context = SecurityContextHolder.createEmptyContext();
-        context.setAuthentication(PersonAuthentication.toKeep(person));
+        context.setAuthentication(PersonAuthentication.forSession(person));
         SecurityContextHolder.setContext(context);
         contexts.saveContext(context, request, response);
         if (method != null) {
@@ -198,7 +198,7 @@ public class Sessions {
         csrfTokens.saveToken(null, request, response);
     }
 
-    private Optional<HalfIn> half(HttpServletRequest request) {
+    private Optional<HalfIn> partialSignIn(HttpServletRequest request) {
         HttpSession session = request.getSession(false);
         return session != null
                         && session.getAttribute(HALF_IN) instanceof HalfIn half

@@ -23,18 +23,18 @@ class SignInEntryPoint implements AuthenticationEntryPoint {
         boolean fragment = request.getHeader("HX-Request") != null;
         if (fragment) {
             // A redirect would put the sign-in page into the fragment; this header makes htmx leave the page.
-            response.setHeader("HX-Redirect", request.getContextPath() + signIn(OwnPath.referring(request)));
+            response.setHeader("HX-Redirect", request.getContextPath() + signIn(ReturnPath.referring(request)));
             answers.send(refusal, request, response);
         } else if (ProblemAnswers.asksForDocument(request)) {
             answers.send(refusal, request, response);
         } else {
             boolean reading = HttpMethod.GET.matches(request.getMethod());
             response.sendRedirect(
-                    request.getContextPath() + signIn(reading ? OwnPath.asked(request) : OwnPath.referring(request)));
+                    request.getContextPath() + signIn(reading ? ReturnPath.requested(request) : ReturnPath.referring(request)));
         }
     }
 
     private static String signIn(String afterwards) {
-        return OwnPath.leadingTo("/sign-in", afterwards);
+        return ReturnPath.leadingTo("/sign-in", afterwards);
     }
 }

@@ -53,7 +53,7 @@ class SignInLinkPages {
         return links.holder(token, browser)
                 .map(it -> page(to).addObject("holder", it).addObject("token", token))
                 .orElseGet(() -> known instanceof PersonAuthentication
-                        ? new ModelAndView("redirect:" + OwnPath.checked(to))
+                        ? new ModelAndView("redirect:" + ReturnPath.checked(to))
                         : invalid(to));
     }
 
@@ -70,7 +70,7 @@ class SignInLinkPages {
         // An earlier link of this browser stays valid, because its mail may arrive first.
         String secret = SECRET.matcher(browser).matches() ? browser : SecretToken.random();
         try {
-            links.request(username, secret, OwnPath.checked(to), request.getRemoteAddr());
+            links.request(username, secret, ReturnPath.checked(to), request.getRemoteAddr());
         } catch (TooMany tooMany) {
             response.setHeader(HttpHeaders.RETRY_AFTER, String.valueOf(tooMany.retryAfter()));
             return error(to, HttpStatus.TOO_MANY_REQUESTS, "identity.sign-in.throttled")
@@ -85,7 +85,7 @@ class SignInLinkPages {
                 .sameSite("Lax")
                 .build();
         response.addHeader(HttpHeaders.SET_COOKIE, cookie.toString());
-        return new ModelAndView("redirect:" + OwnPath.leadingTo(SignInLinks.PATH + "?sent=true", to));
+        return new ModelAndView("redirect:" + ReturnPath.leadingTo(SignInLinks.PATH + "?sent=true", to));
     }
 
     @PostMapping("/confirm")
@@ -117,7 +117,7 @@ class SignInLinkPages {
     }
 
     private ModelAndView page(@Nullable String to) {
-        return new ModelAndView("identity/sign-in-link", "to", OwnPath.checked(to))
+        return new ModelAndView("identity/sign-in-link", "to", ReturnPath.checked(to))
                 .addObject("offered", links.offered());
     }
 }

@@ -9,7 +9,7 @@ import org.hito.identity.DemoPeople;
 import org.hito.identity.DemoProfile;
 import org.hito.identity.FirstAdministrator;
 import org.hito.identity.OpenToFirms;
-import org.hito.identity.OtherWaysIn;
+import org.hito.identity.ExternalSignIns;
 import org.hito.identity.PersonView;
 import org.hito.identity.SignIn;
 import org.hito.identity.SignInLinks;
@@ -35,7 +35,7 @@ class SignInPages {
     private final Sessions sessions;
     private final DemoProfile demo;
     private final FirstAdministrator first;
-    private final OtherWaysIn others;
+    private final ExternalSignIns others;
     private final SignInLinks links;
 
     SignInPages(
@@ -43,7 +43,7 @@ class SignInPages {
             Sessions sessions,
             DemoProfile demo,
             FirstAdministrator first,
-            OtherWaysIn others,
+            ExternalSignIns others,
             SignInLinks links) {
         this.signIn = signIn;
         this.sessions = sessions;
@@ -62,12 +62,12 @@ class SignInPages {
             HttpServletRequest request,
             Model model) {
         if (known instanceof PersonAuthentication) {
-            return "redirect:" + OwnPath.checked(to);
+            return "redirect:" + ReturnPath.checked(to);
         }
-        if (other == null && sessions.halfIn(request).isPresent()) {
+        if (other == null && sessions.awaitingSecondFactor(request).isPresent()) {
             return "redirect:" + sessions.next(to, request);
         }
-        model.addAttribute("goesOn", others.leaving(out).orElse(null));
+        model.addAttribute("goesOn", others.signOutLink(out).orElse(null));
         return page(to, "", null, model);
     }
 
@@ -102,12 +102,12 @@ class SignInPages {
             HttpServletResponse response) {
         // Demo mode lets anyone sign in as any demo person, without a passkey.
         sessions.enter(signIn.asDemoPerson(username), null, null, request, response);
-        return "redirect:" + OwnPath.checked(to);
+        return "redirect:" + ReturnPath.checked(to);
     }
 
     @PostMapping("/sign-out")
     String leave(HttpServletRequest request, HttpServletResponse response) {
-        signIn.ended();
+        signIn.recordSignOut();
         String provider = sessions.provider(request);
         sessions.end(request, response);
         return provider == null ? "redirect:/sign-in?out" : "redirect:/sign-in?out=" + provider;
@@ -120,13 +120,13 @@ class SignInPages {
     }
 
     private String page(@Nullable String to, String username, @Nullable String error, Model model) {
-        model.addAttribute("to", OwnPath.checked(to));
+        model.addAttribute("to", ReturnPath.checked(to));
         model.addAttribute("username", username);
         model.addAttribute("error", error);
         model.addAttribute("linkOffered", links.offered());
-        model.addAttribute("forgotten", OwnPath.leadingTo("/forgotten-password", to));
+        model.addAttribute("forgotten", ReturnPath.leadingTo("/forgotten-password", to));
         model.addAttribute("firstIsOpen", first.isOpen());
-        model.addAttribute("others", others.offered(OwnPath.checked(to)));
+        model.addAttribute("others", others.offered(ReturnPath.checked(to)));
         model.addAttribute("demoPeople", demo.on() ? DemoPeople.all() : List.of());
         return "identity/sign-in";
     }

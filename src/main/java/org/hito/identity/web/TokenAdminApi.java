@@ -31,7 +31,7 @@ class TokenAdminApi {
 
     @GetMapping("/api/tokens/all")
     @Operation(summary = "List the valid tokens of all people and service accounts, the next to expire first")
-    PageOf<Tokens.Listed> tokens(@RequestParam @Nullable String after, @RequestParam @Nullable Integer limit) {
+    PageOf<Tokens.TokenSummary> tokens(@RequestParam @Nullable String after, @RequestParam @Nullable Integer limit) {
         return directory.tokens(after, PageLimit.of(limit));
     }
 

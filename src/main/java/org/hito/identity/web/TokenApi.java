@@ -107,17 +107,17 @@ class TokenApi {
         PersonView known = BasicCredentials.parse(authorization)
                 .flatMap(it -> signIn.byPassword(it.username(), it.password(), request.getRemoteAddr()))
                 .orElseThrow(() -> new NotSignedIn(problem, BasicCredentials.CHALLENGE));
-        if (second.stream().anyMatch(it -> it.askedOf(known, request.isSecure()))) {
+        if (second.stream().anyMatch(it -> it.requiredFor(known, request.isSecure()))) {
             throw new NotAllowed("problem.token-needs-passkey");
         }
         Idempotency.authenticated(known.id());
         TokenTerms terms = policy.terms(known, reader.read(request));
-        Tokens.Made made = tokens.make(known.id(), terms);
+        Tokens.CreatedToken createdToken = tokens.make(known.id(), terms);
         return ResponseEntity.status(HttpStatus.CREATED)
                 .body(new NewToken(
-                        made.id(),
-                        made.token(),
-                        made.expiresAt(),
+                        createdToken.id(),
+                        createdToken.token(),
+                        createdToken.expiresAt(),
                         terms.name(),
                         terms.scope(),
                         terms.topics(),

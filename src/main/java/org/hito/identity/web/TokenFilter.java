@@ -89,7 +89,7 @@ class TokenFilter extends OncePerRequestFilter {
 
     private static void authenticate(TokenHolder holder) {
         PersonAuthentication authentication =
-                PersonAuthentication.now(holder.person(), holder.grant().id());
+                PersonAuthentication.forRequest(holder.person(), holder.grant().id());
         authentication.setDetails(holder.grant());
         SecurityContext context = SecurityContextHolder.createEmptyContext();
         context.setAuthentication(authentication);

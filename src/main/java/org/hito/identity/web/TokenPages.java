@@ -3,7 +3,7 @@ package org.hito.identity.web;
 import java.util.List;
 import java.util.UUID;
 import org.hito.command.NotACommand;
-import org.hito.identity.FieldsRefused;
+import org.hito.identity.InvalidAccountData;
 import org.hito.identity.OpenToFirms;
 import org.hito.identity.People;
 import org.hito.identity.PeopleDirectory;
@@ -113,8 +113,8 @@ class TokenPages {
             TokenTerms terms = policy.terms(issuer, form.toRequest(serviceAccount));
             return new ModelAndView(
                     VIEW, "made", tokens.make(issuer.id(), terms).token());
-        } catch (FieldsRefused refused) {
-            return Refused.page(VIEW, refused).addObject("entered", form);
+        } catch (InvalidAccountData refused) {
+            return FormErrorPage.page(VIEW, refused).addObject("entered", form);
         }
     }
 

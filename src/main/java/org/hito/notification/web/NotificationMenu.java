@@ -2,7 +2,7 @@ package org.hito.notification.web;
 
 import org.hito.identity.DemoProfile;
 import org.hito.identity.Role;
-import org.hito.identity.community.FirstStep;
+import org.hito.identity.community.SetupStep;
 import org.hito.platform.MenuEntry;
 import org.hito.platform.MenuSection;
 import org.springframework.beans.factory.annotation.Value;
@@ -28,8 +28,8 @@ class NotificationMenu {
     /** The setup step for the mail server. Without one, users must check for pending work themselves. */
     @Bean
     @Order(10)
-    FirstStep nameMailServer(@Value("${spring.mail.host:}") String host) {
-        return new FirstStep() {
+    SetupStep nameMailServer(@Value("${spring.mail.host:}") String host) {
+        return new SetupStep() {
 
             @Override
             public String name() {

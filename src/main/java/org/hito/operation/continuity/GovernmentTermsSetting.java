@@ -35,7 +35,7 @@ class GovernmentTermsSetting implements CommunitySetting {
     }
 
     GovernmentTerms current() {
-        return new GovernmentTerms(settings.held(this));
+        return new GovernmentTerms(settings.cachedValue(this));
     }
 
     @Override

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.identity.erasure.ErasablePeople;
-import org.hito.identity.erasure.KeptFor;
+import org.hito.identity.erasure.RetentionPeriod;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -40,10 +40,10 @@ class ContactsToErase implements ErasablePeople {
     }
 
     @Override
-    public Optional<Known> find(UUID id) {
+    public Optional<PersonIdentifiers> find(UUID id) {
         return table.find(id).filter(it -> it.status() != Contact.Status.ERASED).map(it -> {
             Map<String, @Nullable String> values = table.values(id);
-            return new Known(
+            return new PersonIdentifiers(
                     values.get("name"),
                     Stream.of(values.get("mail"), values.get("phone"))
                             .filter(Objects::nonNull)
@@ -60,7 +60,7 @@ class ContactsToErase implements ErasablePeople {
     }
 
     @Override
-    public List<Met> met(String pattern, int most) {
+    public List<PersonMatch> met(String pattern, int most) {
         return jdbc.sql(
                         """
                         SELECT c.id, v.data::jsonb ->> 'name' AS called, o.name AS firm FROM actor_contact c
@@ -70,7 +70,7 @@ class ContactsToErase implements ErasablePeople {
                         """)
                 .param("words", pattern)
                 .param("most", most)
-                .query((row, n) -> new Met(
+                .query((row, n) -> new PersonMatch(
                         row.getString("called"),
                         row.getString("firm"),
                         "/contacts/" + row.getString("id") + "/erasure"))
@@ -79,8 +79,8 @@ class ContactsToErase implements ErasablePeople {
 
     /** Contacts who withdrew their consent and were not asked for a new one. */
     @Override
-    public List<Due> due(Instant now) {
-        int years = Objects.requireNonNull(KeptFor.CONTACTS.years());
+    public List<DueForErasure> due(Instant now) {
+        int years = Objects.requireNonNull(RetentionPeriod.CONTACTS.years());
         return jdbc.sql(
                         """
                         SELECT c.id, o.name, c.withdrawn_at FROM actor_contact c JOIN organisation o ON o.id = c.organisation
@@ -88,8 +88,8 @@ class ContactsToErase implements ErasablePeople {
                         """)
                 .param(Timestamp.from(
                         now.atOffset(ZoneOffset.UTC).minusYears(years).toInstant()))
-                .query((row, n) -> new Due(
-                        KeptFor.CONTACTS,
+                .query((row, n) -> new DueForErasure(
+                        RetentionPeriod.CONTACTS,
                         row.getString("name"),
                         row.getTimestamp("withdrawn_at").toInstant(),
                         "/contacts/" + row.getString("id") + "/erasure"))

@@ -13,7 +13,7 @@ import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.identity.erasure.Erasure;
-import org.hito.identity.erasure.Ground;
+import org.hito.identity.erasure.ErasureReason;
 import org.hito.organisation.register.Organisations;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
@@ -31,7 +31,7 @@ import org.hito.platform.StateMoved;
 public class EraseContact implements ButtonCommand<EraseContact.Request, Contact>, SubjectLoader<EraseContact.Request> {
 
     /** The contact, and the legal ground that the user chose on the page. */
-    public record Request(Contact contact, Ground ground) {}
+    public record Request(Contact contact, ErasureReason ground) {}
 
     private final ContactTable table;
     private final Contacts contacts;
@@ -60,8 +60,8 @@ public class EraseContact implements ButtonCommand<EraseContact.Request, Contact
         return people.current().has(Role.AUDITOR) ? table.get(id) : mine(id);
     }
 
-    public Erasure.Outlook look(UUID id) {
-        return erasure.look(ContactsToErase.KIND, seen(id).id()).withoutWords();
+    public Erasure.ErasurePreview look(UUID id) {
+        return erasure.preview(ContactsToErase.KIND, seen(id).id()).withoutSearchTerms();
     }
 
     public boolean mayErase(Contact contact) {
@@ -70,7 +70,7 @@ public class EraseContact implements ButtonCommand<EraseContact.Request, Contact
 
     @Override
     public Request find(Target target) {
-        Ground ground = Ground.of(target.parameter("ground"));
+        ErasureReason ground = ErasureReason.of(target.parameter("ground"));
         return new Request(mine(target.id("problem.contact-not-found")), ground);
     }
 

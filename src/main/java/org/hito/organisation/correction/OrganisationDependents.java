@@ -8,7 +8,7 @@ import org.hito.annulment.DependentRecords.Dependent;
 import org.hito.audit.record.Aspect.OrganisationColumn;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.RecordTypes;
-import org.hito.identity.erasure.CaseHolds;
+import org.hito.identity.erasure.RetentionHolds;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Rows;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +34,7 @@ class OrganisationDependents {
     private final ObjectProvider<OrganisationUses> uses;
     private final TeamAccess team;
     private final MessageSource messages;
-    private final CaseHolds holds;
+    private final RetentionHolds holds;
     private final ObjectProvider<AnnulledUses> annulled;
 
     OrganisationDependents(
@@ -44,7 +44,7 @@ class OrganisationDependents {
             ObjectProvider<OrganisationUses> uses,
             TeamAccess team,
             MessageSource messages,
-            CaseHolds holds,
+            RetentionHolds holds,
             ObjectProvider<AnnulledUses> annulled) {
         this.jdbc = jdbc;
         this.types = types;

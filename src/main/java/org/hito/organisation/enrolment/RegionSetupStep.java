@@ -1,6 +1,6 @@
 package org.hito.organisation.enrolment;
 
-import org.hito.identity.community.FirstStep;
+import org.hito.identity.community.SetupStep;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.annotation.Order;
@@ -11,8 +11,8 @@ class RegionSetupStep {
 
     @Bean
     @Order(3)
-    FirstStep setRegion(RegionSetting region) {
-        return new FirstStep.Simple(
+    SetupStep setRegion(RegionSetting region) {
+        return new SetupStep.Simple(
                 "REGION",
                 "/community#REGION-field",
                 true,

@@ -88,7 +88,7 @@ public class StatementFiles {
                 "language", language.getLanguage(),
                 "colour", community.onPaper().hex(),
                 "owner", community.name(),
-                "logo", logos.asAddress(community.logo()),
+                "logo", logos.asDataUrl(community.logo()),
                 "sheet", layout.of(statement, scope));
         return printer.print(
                 new PdfSheet("statement/statement-paper", values, language, UUID.randomUUID(), clock.instant()));

@@ -27,7 +27,7 @@ import org.hito.council.session.SessionClient;
 import org.hito.creation.phase.CreationScene;
 import org.hito.identity.PeopleRegister;
 import org.hito.identity.PeopleRegister.NewPerson;
-import org.hito.identity.erasure.StandingErasures;
+import org.hito.identity.erasure.ErasureHistory;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.web.Moments;
 import org.hito.testing.Answer;
@@ -73,7 +73,7 @@ class ErasureIT {
     RecordCheck records;
 
     @Autowired
-    StandingErasures standing;
+    ErasureHistory standing;
 
     @Autowired
     JdbcClient jdbc;
@@ -224,7 +224,7 @@ class ErasureIT {
         assertThat(proof.text("entries/initiative-" + stage.initiative() + ".jsonl"))
                 .contains("audit.value-erased", "stays as it is", "Lo dijo [borrado")
                 .doesNotContain(mark);
-        long erased = standing.inTrail().get(0).entry();
+        long erased = standing.inAuditLog().get(0).entry();
         assertThat(Answer.of(mvc, 200, get("/retention").with(as.visitor("auditor"))))
                 .contains("90 días desde que se envían", "Borrados por ", "/audit/streams/system/" + erased + "\"");
         assertThat(Answer.of(mvc, 200, get("/audit/streams/system/" + erased).with(as.visitor("auditor"))))
@@ -249,7 +249,7 @@ class ErasureIT {
                 .contains("[borrado");
         assertThat(send(200, "auditor", get("/api/audit/search?words=borró datos {entry}", entry), null))
                 .contains("audit.value-erased");
-        assertThat(standing.inTrail()).anyMatch(it -> it.id().equals(person));
+        assertThat(standing.inAuditLog()).anyMatch(it -> it.id().equals(person));
         assertThat(standing.lost()).noneMatch(it -> it.id().equals(person));
     }
 
@@ -301,11 +301,11 @@ class ErasureIT {
 
         send(204, "admin", post("/api/people/" + person + "/erasure"), "{\"ground\":\"REQUEST\"}");
 
-        StandingErasures.Erased erased = erased(person);
+        ErasureHistory.ErasureEntry erasureEntry = erased(person);
         LocalDate until = calendar.today().plusYears(10);
-        assertThat(erased.until()).isEqualTo(until);
-        assertThat(erased.named()).isPositive();
-        assertThat(told(erased))
+        assertThat(erasureEntry.until()).isEqualTo(until);
+        assertThat(erasureEntry.named()).isPositive();
+        assertThat(told(erasureEntry))
                 .contains(
                         "Se borró · De la persona",
                         "Se borró · En registros del historial",
@@ -315,8 +315,8 @@ class ErasureIT {
                 .doesNotContain("keeping.erasure", "keeping.why", "??");
         assertThat(Answer.of(mvc, 200, get("/retention").with(as.visitor("auditor"))))
                 .contains(
-                        "id=\"erasure-" + erased.entry(),
-                        "\"/audit/streams/system/" + erased.entry() + "\">Ver el registro ",
+                        "id=\"erasure-" + erasureEntry.entry(),
+                        "\"/audit/streams/system/" + erasureEntry.entry() + "\">Ver el registro ",
                         moments.day(until));
         assertThat(Answer.of(mvc, 302, get("/people/" + person + "/erasure").with(as.visitor("auditor"))))
                 .isEmpty();
@@ -331,9 +331,9 @@ class ErasureIT {
 
         send(204, "admin", post("/api/people/" + secretary + "/erasure"), "{\"ground\":\"REQUEST\"}");
 
-        StandingErasures.Erased erased = erased(secretary);
-        assertThat(erased.acts()).isPositive();
-        assertThat(told(erased))
+        ErasureHistory.ErasureEntry erasureEntry = erased(secretary);
+        assertThat(erasureEntry.acts()).isPositive();
+        assertThat(told(erasureEntry))
                 .contains(
                         "Su nombre: la ley exige conservar",
                         "Su correo y su acceso sí se borran",
@@ -347,16 +347,16 @@ class ErasureIT {
                         + ", excepto su nombre");
     }
 
-    private StandingErasures.Erased erased(UUID who) {
-        return standing.inTrail().stream()
+    private ErasureHistory.ErasureEntry erased(UUID who) {
+        return standing.inAuditLog().stream()
                 .filter(it -> it.id().equals(who))
                 .findFirst()
                 .orElseThrow();
     }
 
-    private String told(StandingErasures.Erased erased) {
+    private String told(ErasureHistory.ErasureEntry erasureEntry) {
         return Answer.of(
-                mvc, 200, get("/audit/streams/system/" + erased.entry()).with(as.visitor("auditor")));
+                mvc, 200, get("/audit/streams/system/" + erasureEntry.entry()).with(as.visitor("auditor")));
     }
 
     /** As if an administrator had taken them one by one. */

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.hito.identity.Role;
-import org.hito.identity.provider.Arrivals;
-import org.hito.identity.provider.ProvenAccount;
+import org.hito.identity.provider.ExternalSignIn;
+import org.hito.identity.provider.VerifiedAccount;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
@@ -44,7 +44,7 @@ class SetupWarningsIT {
     As as;
 
     @Autowired
-    Arrivals arrivals;
+    ExternalSignIn externalSignIn;
 
     @Test
     void theAdministratorsStartPageNamesEachMistakeAndLinksToItsFix() {
@@ -83,7 +83,7 @@ class SetupWarningsIT {
 
     @Test
     void aGroupOverageAdmitsNobody() {
-        assertThat(arrivals.of(account("entra", "Luis Paz", OVERAGE))).isEmpty();
+        assertThat(externalSignIn.of(account("entra", "Luis Paz", OVERAGE))).isEmpty();
     }
 
     @Test
@@ -96,13 +96,13 @@ class SetupWarningsIT {
     }
 
     private Set<Role> signIn(String provider, String name, Map<String, Object> claims) {
-        return arrivals.of(account(provider, name, claims)).orElseThrow().roles();
+        return externalSignIn.of(account(provider, name, claims)).orElseThrow().roles();
     }
 
-    private static ProvenAccount account(String provider, String name, Map<String, Object> claims) {
+    private static VerifiedAccount account(String provider, String name, Map<String, Object> claims) {
         Map<String, Object> all = new HashMap<>(claims);
         all.put("name", name);
-        return new ProvenAccount(provider, "https://id.example", name, all);
+        return new VerifiedAccount(provider, "https://id.example", name, all);
     }
 
     private List<String> kinds() {

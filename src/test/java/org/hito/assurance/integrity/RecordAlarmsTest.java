@@ -15,7 +15,7 @@ import org.hito.audit.AuditLog;
 import org.hito.audit.record.Baseline;
 import org.hito.audit.record.RecordTypes;
 import org.hito.creation.phase.CreationScene;
-import org.hito.identity.community.DecideSettings;
+import org.hito.identity.community.CommunitySettingEditor;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
@@ -44,7 +44,7 @@ class RecordAlarmsTest {
     RecordTypes types;
 
     @Autowired
-    DecideSettings settings;
+    CommunitySettingEditor settings;
 
     @Autowired
     AuditLog auditLog;

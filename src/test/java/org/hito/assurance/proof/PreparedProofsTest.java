@@ -13,14 +13,14 @@ import java.util.concurrent.TimeUnit;
 import org.hito.assurance.proof.PreparedProofs.PreparedProof;
 import org.hito.assurance.proof.PreparedProofs.State;
 import org.hito.identity.erasure.DataErased;
-import org.hito.identity.erasure.StandingErasures;
+import org.hito.identity.erasure.ErasureHistory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Checks that a prepared proof cannot be downloaded after some of its data were erased. */
 class PreparedProofsTest {
 
-    private final StandingErasures erasures = mock(StandingErasures.class);
+    private final ErasureHistory erasures = mock(ErasureHistory.class);
     private final PreparedProofs shelf = new PreparedProofs(erasures, Clock.systemUTC());
     private final UUID person = UUID.randomUUID();
 

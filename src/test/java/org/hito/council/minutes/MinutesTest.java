@@ -21,7 +21,7 @@ import org.hito.council.round.Round;
 import org.hito.council.rule.Vote;
 import org.hito.council.session.AgendaStatus;
 import org.hito.council.session.Session;
-import org.hito.identity.FieldsRefused;
+import org.hito.identity.InvalidAccountData;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.StateMoved;
@@ -274,7 +274,7 @@ class MinutesTest {
                         council.chair(),
                         () -> runner.run(
                                 SignMinutes.class, Target.of(id), new MinutesSignatureRequest("guess", STATEMENT, null))))
-                .isInstanceOf(FieldsRefused.class);
+                .isInstanceOf(InvalidAccountData.class);
         assertThat(as(council.chair(), id).signatures()).isEmpty();
         assertThat(events(council)).endsWith("council.minutes-signature-refused");
         for (int i = 0; i < 4; i++) {
@@ -282,7 +282,7 @@ class MinutesTest {
                             council.chair(),
                             () -> runner.run(
                                     SignMinutes.class, Target.of(id), new MinutesSignatureRequest("guess", STATEMENT, null))))
-                    .isInstanceOf(FieldsRefused.class);
+                    .isInstanceOf(InvalidAccountData.class);
         }
         assertThatThrownBy(() -> community.run(
                         council.chair(),

@@ -19,7 +19,7 @@ import org.hito.council.rule.Rules;
 import org.hito.council.rule.Vote;
 import org.hito.council.session.SessionClient;
 import org.hito.creation.phase.CreationScene;
-import org.hito.identity.PeopleByRule;
+import org.hito.identity.AccountProvisioning;
 import org.hito.identity.Role;
 import org.hito.organisation.register.ActorKind;
 import org.hito.platform.CommunityCalendar;
@@ -183,7 +183,7 @@ class SeatChangeDuringVoteTest {
 
     @ParameterizedTest
     @EnumSource(names = {"ADMINISTRATOR", "AUDITOR"})
-    void a_seat_must_be_vacated_before_its_holder_gets_a_non_voting_role(Role role, @Autowired PeopleByRule rules) {
+    void a_seat_must_be_vacated_before_its_holder_gets_a_non_voting_role(Role role, @Autowired AccountProvisioning rules) {
         UUID member = council.members().get(1);
         UUID substitute = scene.person("substitute", "PROFESSIONAL");
         scene.run(
@@ -197,7 +197,7 @@ class SeatChangeDuringVoteTest {
             scene.run(
                     council.admin(),
                     () -> transaction.executeWithoutResult(
-                            status -> assertThat(rules.follow(seated, Map.of(), Map.of(role, "groups=staff")))
+                            status -> assertThat(rules.syncRoles(seated, Map.of(), Map.of(role, "groups=staff")))
                                     .isEmpty()));
         }
 

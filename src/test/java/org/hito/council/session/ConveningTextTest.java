@@ -33,7 +33,7 @@ class ConveningTextTest {
         texts.setDefaultEncoding("UTF-8");
         texts.setFallbackToSystemLocale(false);
         AccountMail mail = mock(AccountMail.class);
-        when(mail.leaves()).thenReturn(leaves);
+        when(mail.enabled()).thenReturn(leaves);
         @SuppressWarnings("unchecked")
         ObjectProvider<AccountMail> provider = mock(ObjectProvider.class);
         when(provider.getObject()).thenReturn(mail);

@@ -10,7 +10,7 @@ import org.hito.council.session.SessionClient;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.identity.People;
-import org.hito.identity.PeopleByRule;
+import org.hito.identity.AccountProvisioning;
 import org.hito.identity.Role;
 import org.hito.notification.MailTest;
 import org.hito.notification.Mailbox;
@@ -43,7 +43,7 @@ class TeamChangesTest extends HonestActs {
     People people;
 
     @Autowired
-    PeopleByRule rules;
+    AccountProvisioning rules;
 
     @Autowired
     Mailbox mailbox;
@@ -142,7 +142,7 @@ class TeamChangesTest extends HonestActs {
         roles(secretary);
         api.call(200, admin, "PATCH /api/people/" + disabled, Map.of("enabled", false));
         api.call(200, admin, "PATCH /api/people/" + disabled, Map.of("enabled", true));
-        scene.inTransaction(() -> rules.follow(byRule, Map.of(Role.PROFESSIONAL, "staff"), Map.of()));
+        scene.inTransaction(() -> rules.syncRoles(byRule, Map.of(Role.PROFESSIONAL, "staff"), Map.of()));
 
         for (UUID former : List.of(secretary, disabled, byRule)) {
             api.call(404, former, "GET " + initiative + "/contributions", null);

@@ -57,7 +57,7 @@ class CommunityWebIT {
     JdbcClient jdbc;
 
     @Autowired
-    ProfileKeeper keeper;
+    CommunityProfileRefresher keeper;
 
     @Autowired
     CommunityCalendar calendar;

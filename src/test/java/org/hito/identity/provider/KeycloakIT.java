@@ -60,7 +60,7 @@ class KeycloakIT {
     People people;
 
     @Autowired
-    Arrivals arrivals;
+    ExternalSignIn externalSignIn;
 
     @Autowired
     JdbcTemplate jdbc;
@@ -100,7 +100,7 @@ class KeycloakIT {
         assertThat(browser.open("/me").text()).contains("Laura Restrepo", "Dirección");
         PersonView laura = people.findByUsername("laura").orElseThrow();
         assertThat(laura.roles()).containsExactly(Role.DIRECTOR);
-        assertThat(trailOf(laura))
+        assertThat(auditLogOf(laura))
                 .containsSubsequence("identity.person-came", "identity.role-given-by-rule", "identity.signed-in-by");
 
         // she has no password, and so no other way in
@@ -111,14 +111,14 @@ class KeycloakIT {
 
         Map<String, Object> account =
                 jdbc.queryForMap("SELECT issuer, subject FROM person_account WHERE person = ?", laura.id());
-        arrivals.of(new ProvenAccount(
+        externalSignIn.of(new VerifiedAccount(
                 "keycloak",
                 account.get("issuer").toString(),
                 account.get("subject").toString(),
                 Map.of("name", "Laura Restrepo", "groups", List.of("hito-consejo"))));
 
         assertThat(people.findByUsername("laura").orElseThrow().roles()).isEmpty();
-        assertThat(trailOf(laura)).contains("identity.role-taken-by-rule");
+        assertThat(auditLogOf(laura)).contains("identity.role-taken-by-rule");
         // whoever loses a role is signed out everywhere
         assertThat(browser.open("/me").path()).isEqualTo("/sign-in");
     }
@@ -166,9 +166,9 @@ class KeycloakIT {
     @Test
     void anAdministratorOpensAnAccountForWhoeverTried() throws Exception {
         testPeople.withPassword("keycloak-opener", "cuatro hitos en marcha", Role.ADMINISTRATOR);
-        ProvenAccount account =
-                new ProvenAccount("keycloak", keycloak.issuer(), "sofia", Map.of("name", "Sofía Ángel Ríos"));
-        assertThat(arrivals.of(account)).isEmpty();
+        VerifiedAccount account =
+                new VerifiedAccount("keycloak", keycloak.issuer(), "sofia", Map.of("name", "Sofía Ángel Ríos"));
+        assertThat(externalSignIn.of(account)).isEmpty();
 
         new TwoServersBrowser(port)
                 .open("/sign-in")
@@ -176,7 +176,7 @@ class KeycloakIT {
                 .open("/newcomers")
                 .send("/let-in", Map.of("roles", "SECRETARY"));
 
-        assertThat(arrivals.of(account)).hasValueSatisfying(sofia -> {
+        assertThat(externalSignIn.of(account)).hasValueSatisfying(sofia -> {
             assertThat(sofia.username()).isEqualTo("sofia-angel-rios");
             assertThat(sofia.roles()).containsExactly(Role.SECRETARY);
         });
@@ -254,8 +254,8 @@ class KeycloakIT {
     void onlyARecentSignInWithTheLinkedAccountProvesAnIdentity() {
         UUID person = testPeople.add("keycloak-signer").id();
         Instant now = Instant.parse("2027-03-12T20:00:00Z");
-        ProvenAccount fresh = signer(Map.of("iat", now, "auth_time", now.minusSeconds(5)));
-        arrivals.join(person, fresh);
+        VerifiedAccount fresh = signer(Map.of("iat", now, "auth_time", now.minusSeconds(5)));
+        externalSignIn.link(person, fresh);
 
         assertThat(checks.problem(person, fresh)).isEmpty();
         assertThat(checks.problem(UUID.randomUUID(), fresh)).contains("identity.check.other-account");
@@ -264,11 +264,11 @@ class KeycloakIT {
                 .contains("identity.check.not-fresh");
     }
 
-    private static ProvenAccount signer(Map<String, Object> claims) {
-        return new ProvenAccount("keycloak", keycloak.issuer(), "signer", claims);
+    private static VerifiedAccount signer(Map<String, Object> claims) {
+        return new VerifiedAccount("keycloak", keycloak.issuer(), "signer", claims);
     }
 
-    private List<String> trailOf(PersonView person) {
+    private List<String> auditLogOf(PersonView person) {
         return jdbc.queryForList(
                 """
                 SELECT e.event FROM audit_entry e JOIN audit_value v USING (stream, seq)

@@ -32,20 +32,20 @@ class RoleRulesTest {
         settings.withProperty("hito.identity.roles.chamber.director", "groups=directors, groups=heads");
         settings.withProperty("hito.identity.roles.chamber.auditor", "realm_access.roles=auditor");
         settings.withProperty("hito.identity.roles.google.none", "mail-domain=example.org");
-        RoleRules rules = new RoleRules(settings, new Providers(settings));
+        RoleRules rules = new RoleRules(settings, new IdentityProviders(settings));
 
         assertThat(rules.roles(said("chamber", Map.of("groups", List.of("all", "heads")))))
                 .containsExactly(Map.entry(Role.DIRECTOR, "chamber: groups=heads"));
         assertThat(rules.roles(said("chamber", Map.of("realm_access", Map.of("roles", List.of("auditor"))))))
                 .containsOnlyKeys(Role.AUDITOR);
         // a group of the same name elsewhere is another group
-        assertThat(rules.letIn(said("google", Map.of("groups", List.of("heads")))))
+        assertThat(rules.admits(said("google", Map.of("groups", List.of("heads")))))
                 .isFalse();
-        assertThat(rules.letIn(said("google", Map.of("email", "ana@Example.org", "email_verified", true))))
+        assertThat(rules.admits(said("google", Map.of("email", "ana@Example.org", "email_verified", true))))
                 .isTrue();
-        assertThat(rules.letIn(said("google", Map.of("email", "ana@example.org"))))
+        assertThat(rules.admits(said("google", Map.of("email", "ana@example.org"))))
                 .isFalse();
-        assertThat(rules.letIn(said("google", Map.of("email", "ana@bad-example.org", "email_verified", true))))
+        assertThat(rules.admits(said("google", Map.of("email", "ana@bad-example.org", "email_verified", true))))
                 .isFalse();
     }
 
@@ -60,7 +60,7 @@ class RoleRulesTest {
     void googleProvesADomainOnlyWithHd(String claims, boolean admitted) {
         settings.withProperty("hito.identity.roles.google.none", "mail-domain=example.org");
 
-        assertThat(rules().letIn(token("google", "https://accounts.google.com", claims)))
+        assertThat(rules().admits(token("google", "https://accounts.google.com", claims)))
                 .isEqualTo(admitted);
     }
 
@@ -80,8 +80,8 @@ class RoleRulesTest {
         settings.withProperty(CLIENT + "provider.chamber.issuer-uri", entra(TENANT));
         settings.withProperty("hito.identity.roles.chamber.none", "mail-domain=example.org");
 
-        assertThat(rules().letIn(token("chamber", entra(TENANT), claims))).isEqualTo(admitted);
-        assertThat(rules().letIn(token("chamber", entra(OTHER_TENANT), claims))).isFalse();
+        assertThat(rules().admits(token("chamber", entra(TENANT), claims))).isEqualTo(admitted);
+        assertThat(rules().admits(token("chamber", entra(OTHER_TENANT), claims))).isFalse();
         assertThat(rules().withoutSingleTenant()).isEmpty();
     }
 
@@ -97,7 +97,7 @@ class RoleRulesTest {
         settings.withProperty(CLIENT + "provider.chamber." + setting, entra(configured));
         settings.withProperty("hito.identity.roles.chamber.none", "mail-domain=example.org");
 
-        assertThat(rules().letIn(token("chamber", entra(tenant), "email=ana@example.org email_verified=true")))
+        assertThat(rules().admits(token("chamber", entra(tenant), "email=ana@example.org email_verified=true")))
                 .isFalse();
         assertThat(rules().withoutSingleTenant()).containsExactly("chamber");
     }
@@ -113,19 +113,19 @@ class RoleRulesTest {
     }
 
     private RoleRules rules() {
-        return new RoleRules(settings, new Providers(settings));
+        return new RoleRules(settings, new IdentityProviders(settings));
     }
 
     private static String entra(String tenant) {
         return "https://login.microsoftonline.com/" + tenant + "/v2.0";
     }
 
-    private static ProvenAccount token(String provider, String issuer, String claims) {
+    private static VerifiedAccount token(String provider, String issuer, String claims) {
         Map<String, Object> values = new HashMap<>();
         for (String claim : claims.split(" ")) {
             values.put(claim.substring(0, claim.indexOf('=')), claim.substring(claim.indexOf('=') + 1));
         }
-        return new ProvenAccount(provider, issuer, "1", values);
+        return new VerifiedAccount(provider, issuer, "1", values);
     }
 
     @ParameterizedTest
@@ -142,12 +142,12 @@ class RoleRulesTest {
     void whatCannotBeMeantIsToldAtTheStart(String setting, String value, String told) {
         settings.withProperty(setting, value);
 
-        assertThatThrownBy(() -> new RoleRules(settings, new Providers(settings)))
+        assertThatThrownBy(() -> new RoleRules(settings, new IdentityProviders(settings)))
                 .isInstanceOf(StartupRefused.class)
                 .hasMessageContaining(told);
     }
 
-    private static ProvenAccount said(String provider, Map<String, Object> claims) {
-        return new ProvenAccount(provider, "https://" + provider, "1", claims);
+    private static VerifiedAccount said(String provider, Map<String, Object> claims) {
+        return new VerifiedAccount(provider, "https://" + provider, "1", claims);
     }
 }

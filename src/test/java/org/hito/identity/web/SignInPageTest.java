@@ -76,7 +76,7 @@ class SignInPageTest {
             })
     void signingInNeverLeadsElsewhere(String to) throws Exception {
         people.person("elsewhere");
-        String url = OwnPath.checked(to);
+        String url = ReturnPath.checked(to);
         assertThat(url).satisfiesAnyOf(it -> assertThat(it).isEqualTo("/"), it -> assertThat(it)
                 .matches("/[^/\\\\\r\n].*"));
         assertThat(to.startsWith("/%0d") || url.equals("/")).isTrue();

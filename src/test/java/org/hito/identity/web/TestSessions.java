@@ -28,7 +28,7 @@ public class TestSessions {
         S session = sessions.createSession();
         session.setAttribute(
                 HttpSessionSecurityContextRepository.SPRING_SECURITY_CONTEXT_KEY,
-                new SecurityContextImpl(PersonAuthentication.toKeep(person)));
+                new SecurityContextImpl(PersonAuthentication.forSession(person)));
         sessions.save(session);
         return Base64.getEncoder().encodeToString(session.getId().getBytes(StandardCharsets.UTF_8));
     }

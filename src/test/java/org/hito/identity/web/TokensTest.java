@@ -123,8 +123,8 @@ class TokensTest {
 
         assertThat(tokens.of(owner.id()))
                 .singleElement()
-                .returns(TokenScope.WRITE, Tokens.Listed::scope)
-                .returns(clock.instant().plus(Duration.ofDays(30)), Tokens.Listed::expiresAt);
+                .returns(TokenScope.WRITE, Tokens.TokenSummary::scope)
+                .returns(clock.instant().plus(Duration.ofDays(30)), Tokens.TokenSummary::expiresAt);
     }
 
     @ParameterizedTest
@@ -250,7 +250,7 @@ class TokensTest {
         mvc.perform(post("/me/tokens").param("areas", "", "TABLES").with(visitor))
                 .andExpect(status().isOk());
 
-        assertThat(tokens.of(owner.id())).singleElement().returns(List.of(TokenArea.TABLES), Tokens.Listed::areas);
+        assertThat(tokens.of(owner.id())).singleElement().returns(List.of(TokenArea.TABLES), Tokens.TokenSummary::areas);
     }
 
     /** The API routes that the token's areas do not reject. */

@@ -12,12 +12,12 @@ import org.hito.admin.retention.SoleAssigneeTasks;
 import org.hito.admin.retention.PersonErasure;
 import org.hito.admin.retention.StorageUsage;
 import org.hito.admin.retention.StorageUsage.Usage;
-import org.hito.identity.erasure.ErasablePeople.Due;
+import org.hito.identity.erasure.ErasablePeople.DueForErasure;
 import org.hito.identity.erasure.Erasure;
-import org.hito.identity.erasure.Ground;
-import org.hito.identity.erasure.Hold;
-import org.hito.identity.erasure.KeptFor;
-import org.hito.identity.erasure.StandingErasures.Erased;
+import org.hito.identity.erasure.ErasureReason;
+import org.hito.identity.erasure.RetentionHold;
+import org.hito.identity.erasure.RetentionPeriod;
+import org.hito.identity.erasure.ErasureHistory.ErasureEntry;
 import org.hito.platform.Ids;
 import org.hito.platform.past.TodayOnly;
 import org.jspecify.annotations.Nullable;
@@ -42,12 +42,12 @@ class RetentionApi {
     }
 
     /** @param years the retention period after the matter has ended, or null if it is not a fixed number of years */
-    record Kept(KeptFor name, @Nullable Integer years) {}
+    record Kept(RetentionPeriod name, @Nullable Integer years) {}
 
     record Retention(
             List<Kept> classes, List<Overdue> due, List<HoldJson> holds, List<ErasureJson> erased, List<Usage> stored) {}
 
-    record Overdue(KeptFor kept, String name, Instant since, String path) {}
+    record Overdue(RetentionPeriod kept, String name, Instant since, String path) {}
 
     /** @param about the person or contact, or null for all data */
     @Schema(name = "Standing")
@@ -58,13 +58,13 @@ class RetentionApi {
      * @param until the end of the legal retention period of the remaining data, or null
      */
     @Schema(name = "Gone")
-    record ErasureJson(String kind, UUID id, Ground ground, Instant at, long entry, @Nullable LocalDate until) {}
+    record ErasureJson(String kind, UUID id, ErasureReason ground, Instant at, long entry, @Nullable LocalDate until) {}
 
     @GetMapping("/api/retention")
     @Operation(operationId = "keeping_show", summary = "Read the retention periods, holds, due and past erasures, and storage use")
     Retention show() {
         return new Retention(
-                Arrays.stream(KeptFor.values())
+                Arrays.stream(RetentionPeriod.values())
                         .map(it -> new Kept(it, it.years()))
                         .toList(),
                 overview.due().stream().map(RetentionApi::overdue).toList(),
@@ -73,15 +73,15 @@ class RetentionApi {
                 room.all());
     }
 
-    private static Overdue overdue(Due it) {
+    private static Overdue overdue(DueForErasure it) {
         return new Overdue(it.kept(), it.name(), it.since(), it.path());
     }
 
-    private static HoldJson holdJson(Hold it) {
+    private static HoldJson holdJson(RetentionHold it) {
         return new HoldJson(it.id(), it.about(), it.grounds(), it.setAt(), it.liftedAt());
     }
 
-    private static ErasureJson erasureJson(Erased it) {
+    private static ErasureJson erasureJson(ErasureEntry it) {
         return new ErasureJson(it.kind(), it.id(), it.ground(), it.at(), it.entry(), it.until());
     }
 
@@ -96,7 +96,7 @@ class RetentionApi {
     @TodayOnly
     @GetMapping("/api/people/{id}/erasure")
     @Operation(operationId = "keeping_look", summary = "Preview which of a person's data an erasure would remove")
-    Erasure.Outlook look(@PathVariable String id) {
+    Erasure.ErasurePreview look(@PathVariable String id) {
         return erasure.preview(of(id));
     }
 

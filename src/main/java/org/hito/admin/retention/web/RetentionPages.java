@@ -17,9 +17,9 @@ import org.hito.command.None;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
-import org.hito.identity.erasure.Ground;
-import org.hito.identity.erasure.KeptFor;
-import org.hito.identity.erasure.MailsKept;
+import org.hito.identity.erasure.ErasureReason;
+import org.hito.identity.erasure.RetentionPeriod;
+import org.hito.identity.erasure.MailRetention;
 import org.hito.platform.Ids;
 import org.hito.platform.ProblemException;
 import org.hito.platform.past.TodayOnly;
@@ -38,7 +38,7 @@ class RetentionPages {
     private final RetentionOverview overview;
     private final PersonErasure erasure;
     private final People people;
-    private final MailsKept mails;
+    private final MailRetention mails;
     private final StorageUsage room;
     private final SoleAssigneeTasks left;
     private final ErasePerson erase;
@@ -48,7 +48,7 @@ class RetentionPages {
             RetentionOverview overview,
             PersonErasure erasure,
             People people,
-            MailsKept mails,
+            MailRetention mails,
             StorageUsage room,
             SoleAssigneeTasks left,
             ErasePerson erase,
@@ -75,7 +75,7 @@ class RetentionPages {
                         .filter(Objects::nonNull)
                         .toList()));
         model.addAttribute("erased", overview.erased());
-        model.addAttribute("classes", KeptFor.values());
+        model.addAttribute("classes", RetentionPeriod.values());
         model.addAttribute("mailDays", mails.days());
         List<Usage> stored = room.all();
         model.addAttribute("stored", stored);
@@ -119,7 +119,7 @@ class RetentionPages {
         model.addAttribute("enters", view.enabled());
         model.addAttribute("roles", view.roles().stream().sorted().toList());
         model.addAttribute("outlook", whole ? erasure.preview(person) : null);
-        model.addAttribute("grounds", Ground.values());
+        model.addAttribute("grounds", ErasureReason.values());
         model.addAttribute(
                 "hindrance", hindrance.map(ProblemException::getMessage).orElse(null));
         model.addAttribute("mayHold", commands.permits(SetRetentionHold.class, None.NONE));

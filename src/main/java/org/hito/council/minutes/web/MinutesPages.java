@@ -14,8 +14,8 @@ import org.hito.council.minutes.WrittenVotes;
 import org.hito.council.minutes.web.MinutesView.LineView;
 import org.hito.form.FormInvalid;
 import org.hito.identity.DemoProfile;
-import org.hito.identity.FieldsRefused;
-import org.hito.identity.FreshPassword;
+import org.hito.identity.InvalidAccountData;
+import org.hito.identity.PasswordConfirmation;
 import org.hito.identity.IdentityChecks;
 import org.hito.platform.Ids;
 import org.hito.platform.Secret;
@@ -47,7 +47,7 @@ class MinutesPages {
     private final Commands commands;
     private final MinutesDraftService draft;
     private final IdentityChecks checks;
-    private final FreshPassword freshPassword;
+    private final PasswordConfirmation passwordConfirmation;
     private final Lists lists;
 
     MinutesPages(
@@ -59,7 +59,7 @@ class MinutesPages {
             Commands commands,
             MinutesDraftService draft,
             IdentityChecks checks,
-            FreshPassword freshPassword,
+            PasswordConfirmation passwordConfirmation,
             Lists lists) {
         this.list = list;
         this.views = views;
@@ -69,7 +69,7 @@ class MinutesPages {
         this.commands = commands;
         this.draft = draft;
         this.checks = checks;
-        this.freshPassword = freshPassword;
+        this.passwordConfirmation = passwordConfirmation;
         this.lists = lists;
     }
 
@@ -107,7 +107,7 @@ class MinutesPages {
             model.addAttribute(
                     "identityCheck", checks.passedFor(page(minutes.id())).orElse(null));
             model.addAttribute("identityOffers", checks.offers());
-            model.addAttribute("hasPassword", freshPassword.exists());
+            model.addAttribute("hasPassword", passwordConfirmation.exists());
         }
         model.addAttribute("closing", paper.signatureBlock(minutes, LocaleContextHolder.getLocale()));
         model.addAttribute("commentsUntil", draft.commentsUntil(minutes).orElse(null));
@@ -126,7 +126,7 @@ class MinutesPages {
             commands.run(SignMinutes.class, Target.of(minutes), new MinutesSignatureRequest(password, statement, null));
             flash.addFlashAttribute("notice", "council.minutes.signed-notice");
             return "redirect:" + page(minutes);
-        } catch (FieldsRefused refused) {
+        } catch (InvalidAccountData refused) {
             return tryAgain(minutes, refused.errors().get(0).message(), statement, flash);
         } catch (StateMoved moved) {
             if (!moved.messageKey().equals("problem.identity-check-needed")) {

@@ -3,7 +3,7 @@ package org.hito.dashboard.calendar.web;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import org.hito.dashboard.calendar.CalendarFeed;
-import org.hito.identity.CalendarAddresses;
+import org.hito.identity.CalendarFeedTokens;
 import org.hito.platform.Actor;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.NotFound;
@@ -25,11 +25,11 @@ class CalendarFeedEndpoint {
 
     private static final MediaType CALENDAR = new MediaType("text", "calendar", StandardCharsets.UTF_8);
 
-    private final CalendarAddresses addresses;
+    private final CalendarFeedTokens addresses;
     private final CalendarFeed feed;
     private final CurrentActor currentActor;
 
-    CalendarFeedEndpoint(CalendarAddresses addresses, CalendarFeed feed, CurrentActor currentActor) {
+    CalendarFeedEndpoint(CalendarFeedTokens addresses, CalendarFeed feed, CurrentActor currentActor) {
         this.addresses = addresses;
         this.feed = feed;
         this.currentActor = currentActor;
@@ -37,7 +37,7 @@ class CalendarFeedEndpoint {
 
     @GetMapping("/calendar/personal/{secret}.ics")
     ResponseEntity<String> read(@PathVariable String secret) {
-        CalendarAddresses.Holder holder =
+        CalendarFeedTokens.Holder holder =
                 addresses.holder(secret).orElseThrow(() -> new NotFound("problem.calendar-address-not-found"));
         String root = ServletUriComponentsBuilder.fromCurrentContextPath().toUriString();
         Locale before = LocaleContextHolder.getLocale();

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import org.hito.dashboard.calendar.CalendarItem;
 import org.hito.dashboard.calendar.CalendarItems;
-import org.hito.identity.CalendarAddresses;
+import org.hito.identity.CalendarFeedTokens;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.PageOf;
@@ -37,11 +37,11 @@ class CalendarPages {
     private static final int OVERDUE = 15;
 
     private final CalendarItems days;
-    private final CalendarAddresses addresses;
+    private final CalendarFeedTokens addresses;
     private final CommunityCalendar calendar;
     private final WorkingDays workingDays;
 
-    CalendarPages(CalendarItems days, CalendarAddresses addresses, CommunityCalendar calendar, WorkingDays workingDays) {
+    CalendarPages(CalendarItems days, CalendarFeedTokens addresses, CommunityCalendar calendar, WorkingDays workingDays) {
         this.days = days;
         this.addresses = addresses;
         this.calendar = calendar;

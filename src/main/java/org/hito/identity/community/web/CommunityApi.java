@@ -4,8 +4,8 @@ import io.swagger.v3.oas.annotations.Operation;
 import java.io.IOException;
 import java.util.List;
 import org.hito.command.NotACommand;
-import org.hito.identity.community.Community;
-import org.hito.identity.community.FirstSteps;
+import org.hito.identity.community.CommunitySettingQueries;
+import org.hito.identity.community.SetupChecklist;
 import org.hito.identity.community.Logos;
 import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -20,37 +20,37 @@ import org.springframework.web.multipart.MultipartFile;
 @RequestMapping("/api/community")
 class CommunityApi {
 
-    private final Community community;
+    private final CommunitySettingQueries communitySettingQueries;
     private final Logos logos;
-    private final FirstSteps steps;
+    private final SetupChecklist steps;
 
-    CommunityApi(Community community, Logos logos, FirstSteps steps) {
-        this.community = community;
+    CommunityApi(CommunitySettingQueries communitySettingQueries, Logos logos, SetupChecklist steps) {
+        this.communitySettingQueries = communitySettingQueries;
         this.logos = logos;
         this.steps = steps;
     }
 
     /** @param changes the last ones, newest first */
-    record CommunitySettingsJson(List<Community.Settled> settings, List<Community.SettingDecided> changes) {}
+    record CommunitySettingsJson(List<CommunitySettingQueries.SettingView> settings, List<CommunitySettingQueries.SettingChange> changes) {}
 
     @GetMapping
     @Operation(summary = "Read the community's settings and their history")
     CommunitySettingsJson show() {
-        return new CommunitySettingsJson(community.settled(), community.changes());
+        return new CommunitySettingsJson(communitySettingQueries.currentSettings(), communitySettingQueries.changes());
     }
 
     @GetMapping("/first-steps")
     @Operation(
             summary = "List the setup steps of a new community",
             description = "The list is empty after the first council has met.")
-    List<FirstSteps.FirstStepStanding> firstSteps() {
-        return steps.standing();
+    List<SetupChecklist.SetupStepStatus> firstSteps() {
+        return steps.statuses();
     }
 
     @PostMapping(path = "/logo", consumes = MediaType.MULTIPART_FORM_DATA_VALUE)
     @NotACommand(NotACommand.Reason.UPLOAD)
     @Operation(summary = "Upload the community's logo as PNG, JPEG or GIF")
-    Community.Settled logo(@RequestParam MultipartFile file) throws IOException {
+    CommunitySettingQueries.SettingView logo(@RequestParam MultipartFile file) throws IOException {
         return logos.choose(file.getBytes());
     }
 }

@@ -13,12 +13,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.command.EditField;
 import org.hito.command.NotACommand;
-import org.hito.identity.community.Community;
+import org.hito.identity.community.CommunitySettingQueries;
 import org.hito.identity.community.CommunitySetting;
 import org.hito.identity.community.CommunitySetting.SettingChoice;
-import org.hito.identity.community.DecideSettings;
+import org.hito.identity.community.CommunitySettingEditor;
 import org.hito.identity.community.Logos;
-import org.hito.identity.community.SettingsRefused;
+import org.hito.identity.community.InvalidSettings;
 import org.hito.platform.BadInput;
 import org.hito.platform.Colour;
 import org.hito.platform.CommunityProfile;
@@ -44,14 +44,14 @@ class CommunityPages {
     private static final String CHANGED = "community.changed";
     private static final int SHOWN_LINES = 5;
 
-    private final Community community;
-    private final DecideSettings decisions;
+    private final CommunitySettingQueries communitySettingQueries;
+    private final CommunitySettingEditor decisions;
     private final Logos logos;
     private final MessageSource texts;
     private final SettingsForm form;
 
-    CommunityPages(Community community, DecideSettings decisions, Logos logos, MessageSource texts, SettingsForm form) {
-        this.community = community;
+    CommunityPages(CommunitySettingQueries communitySettingQueries, CommunitySettingEditor decisions, Logos logos, MessageSource texts, SettingsForm form) {
+        this.communitySettingQueries = communitySettingQueries;
         this.decisions = decisions;
         this.logos = logos;
         this.texts = texts;
@@ -59,19 +59,19 @@ class CommunityPages {
     }
 
     /** Formats setting values for display. */
-    public final class Words {
+    public final class SettingFormatter {
 
         private final Locale language;
         private final Map<String, List<SettingChoice>> choices;
 
-        private Words(Locale language, List<Community.Settled> settled) {
+        private SettingFormatter(Locale language, List<CommunitySettingQueries.SettingView> settled) {
             this.language = language;
             this.choices =
-                    settled.stream().collect(Collectors.toMap(Community.Settled::name, Community.Settled::choices));
+                    settled.stream().collect(Collectors.toMap(CommunitySettingQueries.SettingView::name, CommunitySettingQueries.SettingView::choices));
         }
 
         /** Describes a change, e.g. "Compuertas entre dos: de «No» a «Sí»". For an image, it says only that it changed. */
-        public String change(Community.SettingDecided change) {
+        public String change(CommunitySettingQueries.SettingChange change) {
             String setting = change.setting();
             String title = String.valueOf(texts.getMessage("CommunitySetting." + setting, null, setting, language));
             if (setting.equals(CommunityProfile.LOGO)) {
@@ -98,7 +98,7 @@ class CommunityPages {
         public String of(String setting, String value) {
             return Stream.concat(
                             choices.getOrDefault(setting, List.of()).stream(),
-                            community.formerChoices(setting).stream())
+                            communitySettingQueries.formerChoices(setting).stream())
                     .filter(it -> it.value().equals(value))
                     .findFirst()
                     .map(this::of)
@@ -135,18 +135,18 @@ class CommunityPages {
 
     /** @param typed the rejected input, which is shown again */
     private ModelAndView page(Locale language, Map<String, String> typed, Map<String, String> wrong) {
-        List<Community.Settled> settled = community.settled();
-        Map<String, List<Community.Settled>> parts = settled.stream()
-                .sorted(Comparator.comparing(Community.Settled::part))
-                .collect(Collectors.groupingBy(Community.Settled::section, LinkedHashMap::new, Collectors.toList()));
+        List<CommunitySettingQueries.SettingView> settled = communitySettingQueries.currentSettings();
+        Map<String, List<CommunitySettingQueries.SettingView>> parts = settled.stream()
+                .sorted(Comparator.comparing(CommunitySettingQueries.SettingView::part))
+                .collect(Collectors.groupingBy(CommunitySettingQueries.SettingView::section, LinkedHashMap::new, Collectors.toList()));
         return new ModelAndView("identity/community")
                 .addObject("parts", parts)
                 .addObject("typed", typed)
                 .addObject("saved", fields(language, settled))
                 .addObject("wrong", wrong)
-                .addObject("changes", community.changes())
+                .addObject("changes", communitySettingQueries.changes())
                 .addObject("mayChange", decisions.permission().isGranted())
-                .addObject("words", new Words(language, settled));
+                .addObject("words", new SettingFormatter(language, settled));
     }
 
     /** Saves all settings, whichever button was pressed, so that no input is lost. */
@@ -163,7 +163,7 @@ class CommunityPages {
         Map<String, BadInput> refusedPicture = new HashMap<>();
         if (picture != null && !picture.isEmpty()) {
             try {
-                values.put(CommunityProfile.LOGO, logos.keep(picture.getBytes()));
+                values.put(CommunityProfile.LOGO, logos.store(picture.getBytes()));
             } catch (BadInput refused) {
                 refusedPicture.put(CommunityProfile.LOGO, refused);
             }
@@ -171,10 +171,10 @@ class CommunityPages {
             values.put(CommunityProfile.LOGO, "");
         }
         try {
-            form.save(values, refusedPicture, grounds, () -> fields(language, community.settled()));
-        } catch (SettingsRefused refused) {
-            Map<String, String> wrong = refused.refusals().entrySet().stream()
-                    .collect(Collectors.toMap(Map.Entry::getKey, it -> say(it.getValue(), language)));
+            form.save(values, refusedPicture, grounds, () -> fields(language, communitySettingQueries.currentSettings()));
+        } catch (InvalidSettings refused) {
+            Map<String, String> wrong = refused.errorsBySetting().entrySet().stream()
+                    .collect(Collectors.toMap(Map.Entry::getKey, it -> errorText(it.getValue(), language)));
             ModelAndView page = page(language, values, wrong).addObject("grounds", grounds);
             page.setStatus(HttpStatus.UNPROCESSABLE_CONTENT);
             return page;
@@ -183,16 +183,16 @@ class CommunityPages {
         return new ModelAndView(PAGE);
     }
 
-    private List<EditField> fields(Locale language, List<Community.Settled> settled) {
-        Words words = new Words(language, settled);
+    private List<EditField> fields(Locale language, List<CommunitySettingQueries.SettingView> settled) {
+        SettingFormatter settingFormatter = new SettingFormatter(language, settled);
         return settled.stream()
                 .map(it -> new EditField(
                         it.name(),
                         "CommunitySetting." + it.name(),
-                        it.kind() == CommunitySetting.Kind.NUMBER ? words.of(it.value()) : it.value(),
+                        it.kind() == CommunitySetting.Kind.NUMBER ? settingFormatter.of(it.value()) : it.value(),
                         value -> it.kind() == CommunitySetting.Kind.PICTURE
                                 ? "conflict.image"
-                                : words.of(it.name(), value)))
+                                : settingFormatter.of(it.name(), value)))
                 .toList();
     }
 
@@ -202,7 +202,7 @@ class CommunityPages {
         try {
             logos.choose(file.getBytes());
         } catch (BadInput refused) {
-            ModelAndView page = page(language, Map.of(), Map.of("LOGO", say(refused, language)));
+            ModelAndView page = page(language, Map.of(), Map.of("LOGO", errorText(refused, language)));
             page.setStatus(HttpStatus.UNPROCESSABLE_CONTENT);
             return page;
         }
@@ -216,7 +216,7 @@ class CommunityPages {
         return PAGE;
     }
 
-    private String say(BadInput refused, Locale language) {
+    private String errorText(BadInput refused, Locale language) {
         return text(refused.messageKey(), language, refused.args());
     }
 

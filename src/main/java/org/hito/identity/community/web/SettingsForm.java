@@ -11,7 +11,7 @@ import org.hito.command.EditLock;
 import org.hito.command.FormVersion;
 import org.hito.command.FormVersions;
 import org.hito.command.Target;
-import org.hito.identity.community.DecideSettings;
+import org.hito.identity.community.CommunitySettingEditor;
 import org.hito.platform.BadInput;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -21,11 +21,11 @@ import org.springframework.util.MultiValueMap;
 @Component
 class SettingsForm {
 
-    private final DecideSettings decisions;
+    private final CommunitySettingEditor decisions;
     private final FormVersions versions;
     private final EditLock lock;
 
-    SettingsForm(DecideSettings decisions, FormVersions versions, EditLock lock) {
+    SettingsForm(CommunitySettingEditor decisions, FormVersions versions, EditLock lock) {
         this.decisions = decisions;
         this.versions = versions;
         this.lock = lock;
@@ -59,10 +59,10 @@ class SettingsForm {
                             opened,
                             fields,
                             MultiValueMap.fromSingleValue(changed),
-                            ChangeLog.of(AuditStream.SYSTEM, DecideSettings.CHANGED)
+                            ChangeLog.of(AuditStream.SYSTEM, CommunitySettingEditor.CHANGED)
                                     .about(contested.name()),
                             "/community"));
         });
-        decisions.decide(changed, errors, grounds);
+        decisions.change(changed, errors, grounds);
     }
 }

@@ -9,7 +9,7 @@ import org.hito.identity.OpenToFirms;
 import org.hito.identity.PersonView;
 import org.hito.identity.invitation.Invitation;
 import org.hito.identity.invitation.PersonInvitations;
-import org.hito.identity.invitation.TakeUpInvitation;
+import org.hito.identity.invitation.AcceptInvitation;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.platform.Secret;
@@ -32,19 +32,19 @@ import org.springframework.web.bind.annotation.RestController;
 class InvitationApi {
 
     private final PersonInvitations invitations;
-    private final TakeUpInvitation taking;
+    private final AcceptInvitation taking;
 
-    InvitationApi(PersonInvitations invitations, TakeUpInvitation taking) {
+    InvitationApi(PersonInvitations invitations, AcceptInvitation taking) {
         this.invitations = invitations;
         this.taking = taking;
     }
 
     /** @param token of the link */
     @Schema(name = "TakingUp")
-    record TakingUp(@Secret @Nullable String token, @Secret @Nullable String password) {}
+    record AcceptInvitationRequest(@Secret @Nullable String token, @Secret @Nullable String password) {}
 
     @Schema(name = "TakenUp")
-    record TakenUp(UUID id, String username) {}
+    record AcceptedInvitation(UUID id, String username) {}
 
     @GetMapping
     @Operation(summary = "List invitations")
@@ -57,9 +57,9 @@ class InvitationApi {
     @ResponseStatus(HttpStatus.CREATED)
     @OpenToFirms
     @Operation(summary = "Accept an invitation with its one-time token")
-    TakenUp take(@RequestBody TakingUp sent) {
+    AcceptedInvitation take(@RequestBody AcceptInvitationRequest sent) {
         PersonView person = taking.byPassword(
                 Objects.requireNonNullElse(sent.token, ""), Objects.requireNonNullElse(sent.password, ""));
-        return new TakenUp(person.id(), person.username());
+        return new AcceptedInvitation(person.id(), person.username());
     }
 }

@@ -6,18 +6,18 @@ import java.util.UUID;
 import org.hito.command.Commands;
 import org.hito.command.None;
 import org.hito.command.Target;
-import org.hito.identity.FieldsRefused;
+import org.hito.identity.InvalidAccountData;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.identity.invitation.Invitation;
 import org.hito.identity.invitation.InvitePerson;
-import org.hito.identity.invitation.Namesakes;
+import org.hito.identity.invitation.SameNameFinder;
 import org.hito.identity.invitation.PersonInvitations;
 import org.hito.identity.invitation.PersonInvitations.NewInvitation;
-import org.hito.identity.invitation.PersonInvitations.Sent;
+import org.hito.identity.invitation.PersonInvitations.IssuedInvitation;
 import org.hito.identity.invitation.RenewPersonInvitation;
-import org.hito.identity.web.Refused;
+import org.hito.identity.web.FormErrorPage;
 import org.hito.platform.list.Column;
 import org.hito.platform.list.Lists;
 import org.hito.platform.list.RecordList;
@@ -46,14 +46,14 @@ class InvitationPages {
     private static final String LIST = "redirect:/invitations";
 
     private final PersonInvitations invitations;
-    private final Namesakes namesakes;
+    private final SameNameFinder sameNameFinder;
     private final People people;
     private final Commands commands;
     private final Lists lists;
 
-    InvitationPages(PersonInvitations invitations, Namesakes namesakes, People people, Commands commands, Lists lists) {
+    InvitationPages(PersonInvitations invitations, SameNameFinder sameNameFinder, People people, Commands commands, Lists lists) {
         this.invitations = invitations;
-        this.namesakes = namesakes;
+        this.sameNameFinder = sameNameFinder;
         this.people = people;
         this.commands = commands;
         this.lists = lists;
@@ -121,7 +121,7 @@ class InvitationPages {
         NewInvitation entered = new NewInvitation(displayName, email, roles, seat, language);
         PersonView namesake = another || !email.isBlank() || !mayChange()
                 ? null
-                : namesakes.of(displayName).orElse(null);
+                : sameNameFinder.of(displayName).orElse(null);
         if (namesake != null) {
             ModelAndView page = new ModelAndView("identity/invitation-new", "namesake", namesake);
             page.setStatus(HttpStatus.UNPROCESSABLE_CONTENT);
@@ -129,9 +129,9 @@ class InvitationPages {
         }
         try {
             var input = new InvitePerson.InvitedPerson(displayName, email, roles, seat, language);
-            return told(commands.run(InvitePerson.class, Target.NONE, input), model, redirect);
-        } catch (FieldsRefused refused) {
-            return form(Refused.page("identity/invitation-new", refused), entered);
+            return showResult(commands.run(InvitePerson.class, Target.NONE, input), model, redirect);
+        } catch (InvalidAccountData refused) {
+            return form(FormErrorPage.page("identity/invitation-new", refused), entered);
         }
     }
 
@@ -147,23 +147,23 @@ class InvitationPages {
             @RequestParam(defaultValue = "false") boolean byHand,
             Model model,
             RedirectAttributes redirect) {
-        return told(
-                commands.run(RenewPersonInvitation.class, Target.of(id), new RenewPersonInvitation.AnotherLink(byHand)),
+        return showResult(
+                commands.run(RenewPersonInvitation.class, Target.of(id), new RenewPersonInvitation.RenewalRequest(byHand)),
                 model,
                 redirect);
     }
 
     /** Shows the link in this response rather than after a redirect, because flash attributes are stored in the session. */
-    private ModelAndView told(Sent sent, Model model, RedirectAttributes redirect) {
-        if (sent.path() == null) {
+    private ModelAndView showResult(IssuedInvitation issuedInvitation, Model model, RedirectAttributes redirect) {
+        if (issuedInvitation.path() == null) {
             redirect.addFlashAttribute("notice", "identity.invitation.sent");
             return new ModelAndView(LIST);
         }
         String here = ServletUriComponentsBuilder.fromCurrentContextPath().toUriString();
         list().withoutExport().addTo(model);
         return new ModelAndView(PAGE)
-                .addObject("link", here + sent.path())
-                .addObject("invited", people.find(sent.person()).orElseThrow());
+                .addObject("link", here + issuedInvitation.path())
+                .addObject("invited", people.find(issuedInvitation.person()).orElseThrow());
     }
 
     private ModelAndView form(ModelAndView page, NewInvitation entered) {

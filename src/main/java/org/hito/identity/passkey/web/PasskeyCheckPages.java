@@ -6,7 +6,7 @@ import org.hito.identity.IdentityCheck;
 import org.hito.identity.IdentityChecks;
 import org.hito.identity.People;
 import org.hito.identity.passkey.Passkeys;
-import org.hito.identity.web.OwnPath;
+import org.hito.identity.web.ReturnPath;
 import org.hito.platform.Verbatim;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
@@ -35,8 +35,8 @@ class PasskeyCheckPages {
 
     @GetMapping
     ModelAndView show(@RequestParam @Nullable String to, HttpServletRequest request) {
-        ModelAndView page = new ModelAndView("identity/passkey-check", "to", OwnPath.checked(to));
-        return checks.isOffered(IdentityCheck.PASSKEY) ? forms.toShow(page, people.current(), request) : page;
+        ModelAndView page = new ModelAndView("identity/passkey-check", "to", ReturnPath.checked(to));
+        return checks.isOffered(IdentityCheck.PASSKEY) ? forms.withRequestOptions(page, people.current(), request) : page;
     }
 
     @PostMapping
@@ -44,9 +44,9 @@ class PasskeyCheckPages {
             @RequestParam(defaultValue = "") @Verbatim String credential,
             @RequestParam @Nullable String to,
             HttpServletRequest request) {
-        if (forms.shown(people.current(), credential, request)) {
-            checks.pass(OwnPath.checked(to), IdentityCheck.PASSKEY);
-            return new ModelAndView("redirect:" + OwnPath.checked(to));
+        if (forms.verify(people.current(), credential, request)) {
+            checks.pass(ReturnPath.checked(to), IdentityCheck.PASSKEY);
+            return new ModelAndView("redirect:" + ReturnPath.checked(to));
         }
         ModelAndView again = show(to, request).addObject("refused", true);
         again.setStatus(HttpStatus.UNPROCESSABLE_CONTENT);

@@ -4,9 +4,9 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpSession;
 import java.util.Optional;
 import org.hito.identity.PersonView;
-import org.hito.identity.passkey.Ceremony;
+import org.hito.identity.passkey.WebAuthnCeremony;
 import org.hito.identity.passkey.Passkeys;
-import org.hito.identity.passkey.Site;
+import org.hito.identity.passkey.PasskeyOrigin;
 import org.hito.platform.BadInput;
 import org.springframework.security.web.webauthn.api.AuthenticatorAssertionResponse;
 import org.springframework.security.web.webauthn.api.AuthenticatorAttestationResponse;
@@ -28,27 +28,27 @@ class PasskeyForms {
     private static final JsonMapper JSON =
             JsonMapper.builder().addModule(new WebauthnJacksonModule()).build();
 
-    private final Ceremony ceremony;
+    private final WebAuthnCeremony webAuthnCeremony;
     private final Passkeys passkeys;
 
-    PasskeyForms(Ceremony ceremony, Passkeys passkeys) {
-        this.ceremony = ceremony;
+    PasskeyForms(WebAuthnCeremony webAuthnCeremony, Passkeys passkeys) {
+        this.webAuthnCeremony = webAuthnCeremony;
         this.passkeys = passkeys;
     }
 
     /** Adds the options for creating a passkey to the page. */
-    ModelAndView toMake(ModelAndView page, PersonView person, HttpServletRequest request) {
-        return asking(page, ceremony.toMake(person, site(request)), request);
+    ModelAndView withCreationOptions(ModelAndView page, PersonView person, HttpServletRequest request) {
+        return withOptions(page, webAuthnCeremony.creationOptions(person, site(request)), request);
     }
 
     /** Adds the options for authenticating with a passkey to the page. */
-    ModelAndView toShow(ModelAndView page, PersonView person, HttpServletRequest request) {
-        return asking(page, ceremony.toShow(person, site(request)), request);
+    ModelAndView withRequestOptions(ModelAndView page, PersonView person, HttpServletRequest request) {
+        return withOptions(page, webAuthnCeremony.requestOptions(person, site(request)), request);
     }
 
     /** Registers the passkey. Returns whether the response was valid. */
-    boolean made(PersonView person, String credential, String label, HttpServletRequest request) {
-        return asked(request, PublicKeyCredentialCreationOptions.class)
+    boolean register(PersonView person, String credential, String label, HttpServletRequest request) {
+        return pendingOptions(request, PublicKeyCredentialCreationOptions.class)
                 .map(it -> passkeys.add(
                         person,
                         it,
@@ -59,9 +59,9 @@ class PasskeyForms {
     }
 
     /** Whether the response proves a passkey of that person. */
-    boolean shown(PersonView person, String credential, HttpServletRequest request) {
-        return asked(request, PublicKeyCredentialRequestOptions.class)
-                .map(it -> passkeys.shown(
+    boolean verify(PersonView person, String credential, HttpServletRequest request) {
+        return pendingOptions(request, PublicKeyCredentialRequestOptions.class)
+                .map(it -> passkeys.verify(
                         person,
                         it,
                         read(credential, new TypeReference<PublicKeyCredential<AuthenticatorAssertionResponse>>() {}),
@@ -69,12 +69,12 @@ class PasskeyForms {
                 .orElse(false);
     }
 
-    private static ModelAndView asking(ModelAndView page, Object options, HttpServletRequest request) {
+    private static ModelAndView withOptions(ModelAndView page, Object options, HttpServletRequest request) {
         request.getSession().setAttribute(ASKED, options);
         return page.addObject("options", JSON.writeValueAsString(options));
     }
 
-    private static <T> Optional<T> asked(HttpServletRequest request, Class<T> kind) {
+    private static <T> Optional<T> pendingOptions(HttpServletRequest request, Class<T> kind) {
         HttpSession session = request.getSession(false);
         if (session == null) {
             return Optional.empty();
@@ -92,11 +92,11 @@ class PasskeyForms {
         }
     }
 
-    private static Site site(HttpServletRequest request) {
+    private static PasskeyOrigin site(HttpServletRequest request) {
         String scheme = request.getScheme();
         int port = request.getServerPort();
         boolean usual = port == (scheme.equals("https") ? 443 : 80);
         String host = request.getServerName();
-        return new Site(host, scheme + "://" + host + (usual ? "" : ":" + port));
+        return new PasskeyOrigin(host, scheme + "://" + host + (usual ? "" : ":" + port));
     }
 }

@@ -39,15 +39,15 @@ class PasskeyPages {
     @GetMapping("/me/passkeys")
     ModelAndView show(HttpServletRequest request) {
         ModelAndView page = new ModelAndView("identity/passkeys", "passkeys", passkeys.mine())
-                .addObject("demanded", passkeys.demanded())
-                .addObject("known", Sessions.knowPasskeys(request));
-        if (!Sessions.knowPasskeys(request)) {
+                .addObject("demanded", passkeys.requiredForCurrentUser())
+                .addObject("known", Sessions.supportsPasskeys(request));
+        if (!Sessions.supportsPasskeys(request)) {
             return page;
         }
         return credentials
                 .confirmation(Passkeys.PAGE)
                 .map(it -> page.addObject("identityConfirmation", it))
-                .orElseGet(() -> forms.toMake(page, people.current(), request));
+                .orElseGet(() -> forms.withCreationOptions(page, people.current(), request));
     }
 
     @PostMapping("/me/passkeys")
@@ -60,7 +60,7 @@ class PasskeyPages {
             redirect.addFlashAttribute("identityProblem", "identity.check.expired");
             return MINE;
         }
-        boolean made = forms.made(people.current(), credential, label, request);
+        boolean made = forms.register(people.current(), credential, label, request);
         redirect.addFlashAttribute("notice", made ? "identity.passkey.added" : "identity.passkey.refused");
         redirect.addFlashAttribute("noticeTone", made ? "good" : "bad");
         return MINE;

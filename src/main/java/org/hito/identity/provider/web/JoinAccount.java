@@ -7,15 +7,15 @@ import java.io.Serializable;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.identity.OtherWaysIn.Way;
-import org.hito.identity.provider.AccountJoined;
-import org.hito.identity.provider.Providers;
+import org.hito.identity.ExternalSignIns.ProviderLink;
+import org.hito.identity.provider.AccountLinked;
+import org.hito.identity.provider.IdentityProviders;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Starts linking an external account to a person who is identified by a session or an invitation. A page calls {@link #ways}
- * and shows a link for each provider; {@link AccountJoined} is published on success. The browser is then signed in as that
+ * Starts linking an external account to a person who is identified by a session or an invitation. A page calls {@link #providerLinks}
+ * and shows a link for each provider; {@link AccountLinked} is published on success. The browser is then signed in as that
  * person. A matching mail address alone never links an account.
  */
 @Component
@@ -23,10 +23,10 @@ public class JoinAccount {
 
     private static final String LEAVE = JoinAccount.class.getName();
 
-    private final Providers providers;
+    private final IdentityProviders identityProviders;
 
-    JoinAccount(Providers providers) {
-        this.providers = providers;
+    JoinAccount(IdentityProviders identityProviders) {
+        this.identityProviders = identityProviders;
     }
 
     /** Valid only in this browser, so that nobody can be tricked into following another person's link. */
@@ -37,17 +37,17 @@ public class JoinAccount {
     }
 
     /** Empty if no provider is configured. */
-    public List<Way> ways(UUID person, HttpServletRequest request) {
-        if (providers.names().isEmpty()) {
+    public List<ProviderLink> providerLinks(UUID person, HttpServletRequest request) {
+        if (identityProviders.names().isEmpty()) {
             return List.of();
         }
         HttpSession session = request.getSession();
         if (session.getAttribute(LEAVE) instanceof Leave known && known.person.equals(person)) {
-            return providers.ways("join", known.secret);
+            return identityProviders.signInLinks("join", known.secret);
         }
         Leave leave = new Leave(UUID.randomUUID().toString(), person);
         session.setAttribute(LEAVE, leave);
-        return providers.ways("join", leave.secret);
+        return identityProviders.signInLinks("join", leave.secret);
     }
 
     /** The person to whom the account is linked when this browser returns from the provider. */

@@ -5,7 +5,7 @@ import java.util.List;
 import org.hito.identity.NewCredentials;
 import org.hito.identity.OpenToFirms;
 import org.hito.identity.provider.MyAccounts;
-import org.hito.identity.provider.Providers;
+import org.hito.identity.provider.IdentityProviders;
 import org.hito.platform.CurrentActor;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -22,19 +22,19 @@ class MyAccountPages {
     private final JoinAccount joining;
     private final CurrentActor currentActor;
     private final NewCredentials credentials;
-    private final Providers providers;
+    private final IdentityProviders identityProviders;
 
     MyAccountPages(
             MyAccounts accounts,
             JoinAccount joining,
             CurrentActor currentActor,
             NewCredentials credentials,
-            Providers providers) {
+            IdentityProviders identityProviders) {
         this.accounts = accounts;
         this.joining = joining;
         this.currentActor = currentActor;
         this.credentials = credentials;
-        this.providers = providers;
+        this.identityProviders = identityProviders;
     }
 
     @GetMapping
@@ -42,9 +42,9 @@ class MyAccountPages {
         model.addAttribute("accounts", accounts.mine());
         var confirmation = credentials
                 .confirmation(MyAccounts.PAGE)
-                .filter(it -> !providers.names().isEmpty());
+                .filter(it -> !identityProviders.names().isEmpty());
         model.addAttribute("identityConfirmation", confirmation.orElse(null));
-        model.addAttribute("ways", confirmation.isPresent() ? List.of() : joining.ways(currentActor.person(), request));
+        model.addAttribute("ways", confirmation.isPresent() ? List.of() : joining.providerLinks(currentActor.person(), request));
         return "identity/my-accounts";
     }
 }

@@ -5,11 +5,11 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.command.Commands;
 import org.hito.command.Target;
-import org.hito.identity.FieldsRefused;
+import org.hito.identity.InvalidAccountData;
 import org.hito.identity.Role;
 import org.hito.identity.provider.AdmitNewcomer;
 import org.hito.identity.provider.Newcomers;
-import org.hito.identity.web.Refused;
+import org.hito.identity.web.FormErrorPage;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -46,8 +46,8 @@ class NewcomerPages {
             redirect.addFlashAttribute(
                     "letIn", commands.run(AdmitNewcomer.class, Target.of(id), new AdmitNewcomer.GivenRoles(roles)));
             return new ModelAndView("redirect:/newcomers");
-        } catch (FieldsRefused refused) {
-            return filled(Refused.page(PAGE, refused)).addObject("asked", id).addObject("given", roles);
+        } catch (InvalidAccountData refused) {
+            return filled(FormErrorPage.page(PAGE, refused)).addObject("asked", id).addObject("given", roles);
         }
     }
 

@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.hito.identity.IdentityChecks;
-import org.hito.identity.provider.ProvenAccount;
+import org.hito.identity.provider.VerifiedAccount;
 import org.hito.platform.NotFound;
 import org.springframework.boot.security.oauth2.client.autoconfigure.ConditionalOnOAuth2ClientRegistrationProperties;
 import org.springframework.security.core.Authentication;
@@ -61,7 +61,7 @@ class OpenIdExchange {
         @Serial
         private static final long serialVersionUID = 1;
 
-        private OAuth2AuthorizationRequest again() {
+        private OAuth2AuthorizationRequest toAuthorizationRequest() {
             return OAuth2AuthorizationRequest.authorizationCode()
                     .authorizationUri(address)
                     .clientId(client)
@@ -78,7 +78,7 @@ class OpenIdExchange {
      * @param fresh whether the provider must authenticate the person again
      * @param request a request to {@link ProviderPages#WAY} followed by a provider's id
      */
-    Question ask(String provider, boolean other, boolean fresh, HttpServletRequest request) {
+    Question authorize(String provider, boolean other, boolean fresh, HttpServletRequest request) {
         ClientRegistration client = client(provider);
         OAuth2AuthorizationRequest asked = questions.resolve(request);
         if (asked == null) {
@@ -115,7 +115,7 @@ class OpenIdExchange {
      * @param said the parameters of the callback request
      * @throws OAuth2AuthenticationException if any check fails
      */
-    ProvenAccount prove(String provider, Question question, Map<String, String> said) {
+    VerifiedAccount verify(String provider, Question question, Map<String, String> said) {
         String code = said.get("code");
         OAuth2AuthorizationResponse answer = (code == null
                         ? OAuth2AuthorizationResponse.error(said.getOrDefault("error", "no_code"))
@@ -124,7 +124,7 @@ class OpenIdExchange {
                 .state(said.getOrDefault("state", ""))
                 .build();
         Authentication proven = answers.authenticate(new OAuth2LoginAuthenticationToken(
-                client(provider), new OAuth2AuthorizationExchange(question.again(), answer)));
+                client(provider), new OAuth2AuthorizationExchange(question.toAuthorizationRequest(), answer)));
         if (proven == null || !(proven.getPrincipal() instanceof OidcUser user)) {
             throw new OAuth2AuthenticationException("no_openid");
         }
@@ -133,11 +133,11 @@ class OpenIdExchange {
         if (issuer == null || subject == null) {
             throw new OAuth2AuthenticationException("no_subject");
         }
-        return new ProvenAccount(provider, issuer.toString(), subject, user.getClaims());
+        return new VerifiedAccount(provider, issuer.toString(), subject, user.getClaims());
     }
 
     /** The provider's logout URL, if it has one. */
-    Optional<URI> end(String provider) {
+    Optional<URI> logoutUri(String provider) {
         ClientRegistration client = client(provider);
         return Optional.ofNullable(
                         client.getProviderDetails().getConfigurationMetadata().get("end_session_endpoint"))

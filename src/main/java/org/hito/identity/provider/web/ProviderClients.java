@@ -3,7 +3,7 @@ package org.hito.identity.provider.web;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
-import org.hito.identity.provider.Providers;
+import org.hito.identity.provider.IdentityProviders;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.security.oauth2.client.autoconfigure.ConditionalOnOAuth2ClientRegistrationProperties;
@@ -27,14 +27,14 @@ class ProviderClients {
 
     /** @param checked reports missing settings before Spring fails on them */
     @Bean
-    ClientRegistrationRepository clientRegistrationRepository(Providers checked, OAuth2ClientProperties settings) {
-        return new AskedLate(settings);
+    ClientRegistrationRepository clientRegistrationRepository(IdentityProviders checked, OAuth2ClientProperties settings) {
+        return new LazyClientRegistrations(settings);
     }
 
-    private record AskedLate(OAuth2ClientProperties settings, Map<String, ClientRegistration> known)
+    private record LazyClientRegistrations(OAuth2ClientProperties settings, Map<String, ClientRegistration> known)
             implements ClientRegistrationRepository {
 
-        AskedLate(OAuth2ClientProperties settings) {
+        LazyClientRegistrations(OAuth2ClientProperties settings) {
             this(settings, new ConcurrentHashMap<>());
         }
 

@@ -13,11 +13,11 @@ import org.hito.identity.IdentityChecks;
 import org.hito.identity.OpenToFirms;
 import org.hito.identity.PersonView;
 import org.hito.identity.SignIn;
-import org.hito.identity.provider.Arrivals;
-import org.hito.identity.provider.ProvenAccount;
+import org.hito.identity.provider.ExternalSignIn;
+import org.hito.identity.provider.VerifiedAccount;
 import org.hito.identity.provider.ProviderChecks;
-import org.hito.identity.provider.Providers;
-import org.hito.identity.web.OwnPath;
+import org.hito.identity.provider.IdentityProviders;
+import org.hito.identity.web.ReturnPath;
 import org.hito.identity.web.Sessions;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.StateMoved;
@@ -53,9 +53,9 @@ class ProviderPages {
 
     private final OpenIdExchange exchange;
     private final JoinAccount joining;
-    private final Arrivals arrivals;
-    private final Providers providers;
-    private final TurnedAway turnedAway;
+    private final ExternalSignIn externalSignIn;
+    private final IdentityProviders identityProviders;
+    private final ProviderSignInErrorPage providerSignInErrorPage;
     private final SignIn signIn;
     private final Sessions sessions;
     private final CurrentActor currentActor;
@@ -65,9 +65,9 @@ class ProviderPages {
     ProviderPages(
             OpenIdExchange exchange,
             JoinAccount joining,
-            Arrivals arrivals,
-            Providers providers,
-            TurnedAway turnedAway,
+            ExternalSignIn externalSignIn,
+            IdentityProviders identityProviders,
+            ProviderSignInErrorPage providerSignInErrorPage,
             SignIn signIn,
             Sessions sessions,
             CurrentActor currentActor,
@@ -75,9 +75,9 @@ class ProviderPages {
             IdentityChecks checks) {
         this.exchange = exchange;
         this.joining = joining;
-        this.arrivals = arrivals;
-        this.providers = providers;
-        this.turnedAway = turnedAway;
+        this.externalSignIn = externalSignIn;
+        this.identityProviders = identityProviders;
+        this.providerSignInErrorPage = providerSignInErrorPage;
         this.signIn = signIn;
         this.sessions = sessions;
         this.currentActor = currentActor;
@@ -107,14 +107,14 @@ class ProviderPages {
             HttpServletRequest request) {
         Optional<UUID> person = joining.person(join, request);
         if (join != null && person.isEmpty()) {
-            return turnedAway.page("expired", provider);
+            return providerSignInErrorPage.page("expired", provider);
         }
         OpenIdExchange.Question question;
         try {
-            question = exchange.ask(provider, other, fresh, request);
+            question = exchange.authorize(provider, other, fresh, request);
         } catch (IllegalArgumentException | IllegalStateException away) {
-            LOG.warn("{} does not answer: {}", providers.name(provider), away.getMessage());
-            return turnedAway.page("away", provider).addObject("to", OwnPath.checked(to));
+            LOG.warn("{} does not answer: {}", identityProviders.name(provider), away.getMessage());
+            return providerSignInErrorPage.page("away", provider).addObject("to", ReturnPath.checked(to));
         }
         HttpSession session = request.getSession();
         if (session.isNew()) {
@@ -125,10 +125,10 @@ class ProviderPages {
                 new Begun(
                         provider,
                         question,
-                        OwnPath.checked(to),
+                        ReturnPath.checked(to),
                         person.orElse(null),
                         fresh && currentActor.get().person() != null));
-        return elsewhere(question.address());
+        return externalRedirect(question.address());
     }
 
     @GetMapping("/login/oauth2/code/{provider}")
@@ -138,17 +138,17 @@ class ProviderPages {
             HttpServletRequest request,
             HttpServletResponse response,
             RedirectAttributes redirect) {
-        providers.require(provider);
+        identityProviders.require(provider);
         HttpSession session = request.getSession(false);
         if (session == null
                 || !(session.getAttribute(BEGUN) instanceof Begun begun)
                 || !begun.provider.equals(provider)) {
-            return turnedAway.page("expired", provider);
+            return providerSignInErrorPage.page("expired", provider);
         }
         session.removeAttribute(BEGUN);
-        ProvenAccount account;
+        VerifiedAccount account;
         try {
-            account = exchange.prove(provider, begun.question, said);
+            account = exchange.verify(provider, begun.question, said);
         } catch (OAuth2AuthenticationException refused) {
             return refused(provider, refused, request).addObject("to", begun.to);
         }
@@ -163,25 +163,25 @@ class ProviderPages {
     /** Ends the session at the provider, so that the next user of the computer cannot sign in with it. */
     @GetMapping(WAY + "/{provider}/leave")
     ModelAndView leave(@PathVariable String provider) {
-        return exchange.end(provider)
-                .map(it -> elsewhere(it.toString()))
+        return exchange.logoutUri(provider)
+                .map(it -> externalRedirect(it.toString()))
                 .orElseGet(() -> new ModelAndView("redirect:/sign-in"));
     }
 
     private ModelAndView enter(
-            ProvenAccount account, String to, HttpServletRequest request, HttpServletResponse response) {
-        Optional<PersonView> person = arrivals.of(account);
+            VerifiedAccount account, String to, HttpServletRequest request, HttpServletResponse response) {
+        Optional<PersonView> person = externalSignIn.of(account);
         if (person.isEmpty()) {
-            return turnedAway.newcomer(account).addObject("to", to);
+            return providerSignInErrorPage.newcomer(account).addObject("to", to);
         }
         if (!person.get().enabled()) {
-            return turnedAway.page("closed", account.provider()).addObject("to", to);
+            return providerSignInErrorPage.page("closed", account.provider()).addObject("to", to);
         }
         begin(person.get(), account.provider(), request, response);
         return new ModelAndView("redirect:" + sessions.next(to, request));
     }
 
-    private ModelAndView check(ProvenAccount account, String to, RedirectAttributes redirect) {
+    private ModelAndView check(VerifiedAccount account, String to, RedirectAttributes redirect) {
         providerChecks
                 .problem(currentActor.person(), account)
                 .ifPresentOrElse(
@@ -192,41 +192,41 @@ class ProviderPages {
 
     private ModelAndView join(
             UUID id,
-            ProvenAccount account,
+            VerifiedAccount account,
             HttpServletRequest request,
             HttpServletResponse response,
             RedirectAttributes redirect) {
         boolean itself = id.equals(currentActor.get().person());
         PersonView person;
         try {
-            person = arrivals.join(id, account);
+            person = externalSignIn.link(id, account);
         } catch (StateMoved taken) {
-            return turnedAway.page("taken", account.provider());
+            return providerSignInErrorPage.page("taken", account.provider());
         }
         if (itself) {
             redirect.addFlashAttribute("notice", "identity.elsewhere.joined");
             return new ModelAndView("redirect:/me/accounts");
         }
         begin(person, account.provider(), request, response);
-        return new ModelAndView("redirect:" + OwnPath.HOME);
+        return new ModelAndView("redirect:" + ReturnPath.HOME);
     }
 
     private void begin(PersonView person, String provider, HttpServletRequest request, HttpServletResponse response) {
-        String goesOn = exchange.end(provider).isPresent() ? provider : null;
-        sessions.begin(person, new Sessions.Elsewhere(providers.name(provider), goesOn), request, response);
+        String goesOn = exchange.logoutUri(provider).isPresent() ? provider : null;
+        sessions.begin(person, new Sessions.Elsewhere(identityProviders.name(provider), goesOn), request, response);
     }
 
     private ModelAndView refused(String provider, OAuth2AuthenticationException refused, HttpServletRequest request) {
         String error = refused.getError().getErrorCode();
         if (error.equals("access_denied")) {
-            return turnedAway.page("cancelled", provider);
+            return providerSignInErrorPage.page("cancelled", provider);
         }
-        LOG.warn("Nobody came in by {}: {}", providers.name(provider), refused.getError());
-        signIn.failedElsewhere(request.getRemoteAddr());
-        return turnedAway.page("refused", provider);
+        LOG.warn("Nobody came in by {}: {}", identityProviders.name(provider), refused.getError());
+        signIn.recordProviderFailure(request.getRemoteAddr());
+        return providerSignInErrorPage.page("refused", provider);
     }
 
-    private static ModelAndView elsewhere(String address) {
+    private static ModelAndView externalRedirect(String address) {
         RedirectView there = new RedirectView(address);
         there.setExpandUriTemplateVariables(false);
         there.setExposeModelAttributes(false);

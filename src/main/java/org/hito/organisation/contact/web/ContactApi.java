@@ -59,7 +59,7 @@ class ContactApi {
 
     @GetMapping("/api/contacts/{id}/erasure")
     @Operation(summary = "Preview which of a contact's data an erasure would remove")
-    Erasure.Outlook look(@PathVariable String id) {
+    Erasure.ErasurePreview look(@PathVariable String id) {
         return erase.look(of(id));
     }
 

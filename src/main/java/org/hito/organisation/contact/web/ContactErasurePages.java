@@ -4,7 +4,7 @@ import java.util.UUID;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.identity.erasure.Erasure;
-import org.hito.identity.erasure.Ground;
+import org.hito.identity.erasure.ErasureReason;
 import org.hito.organisation.contact.Contact;
 import org.hito.organisation.contact.EraseContact;
 import org.hito.organisation.register.Organisations;
@@ -36,19 +36,19 @@ class ContactErasurePages {
         if (contact.status() == Contact.Status.ERASED) {
             return "redirect:" + erase.pageAfter(contact);
         }
-        Erasure.Outlook outlook = whole ? erase.look(contact.id()) : null;
+        Erasure.ErasurePreview erasurePreview = whole ? erase.look(contact.id()) : null;
         String firm = organisations.known(contact.organisation()).name();
         model.addAttribute(
                 "name",
-                outlook == null || outlook.words().isEmpty()
+                erasurePreview == null || erasurePreview.words().isEmpty()
                         ? firm
-                        : outlook.words().get(0) + " · " + firm);
+                        : erasurePreview.words().get(0) + " · " + firm);
         model.addAttribute("about", contact.id());
         model.addAttribute("back", erase.pageAfter(contact));
         model.addAttribute("send", "/contacts/" + contact.id() + "/erase");
         model.addAttribute("look", "/contacts/" + contact.id() + "/erasure");
-        model.addAttribute("outlook", outlook);
-        model.addAttribute("grounds", Ground.values());
+        model.addAttribute("outlook", erasurePreview);
+        model.addAttribute("grounds", ErasureReason.values());
         model.addAttribute("hindrance", erase.mayErase(contact) ? null : "problem.role-needed.ADMINISTRATOR");
         model.addAttribute("mayHold", people.current().has(Role.ADMINISTRATOR));
         return "admin/erasure";

@@ -1,0 +1,165 @@
+package org.hito.identity;
+
+import java.time.Clock;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
+import org.hito.platform.NotFound;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/** Creates accounts, and grants and revokes roles, according to the installation's rules and without an administrator. */
+@Component
+public class AccountProvisioning {
+
+    private static final Logger LOG = LoggerFactory.getLogger(AccountProvisioning.class);
+
+    private final PersonRepository people;
+    private final PeopleRegister register;
+    private final PersonRules rules;
+    private final UsernameGenerator usernames;
+    private final OpenSessions sessions;
+    private final PersonOfRequest request;
+    private final AuditLog auditLog;
+    private final Clock clock;
+    private final DemoProfile demo;
+    private final ApplicationEventPublisher events;
+
+    AccountProvisioning(
+            PersonRepository people,
+            PeopleRegister register,
+            PersonRules rules,
+            UsernameGenerator usernames,
+            OpenSessions sessions,
+            PersonOfRequest request,
+            AuditLog auditLog,
+            Clock clock,
+            DemoProfile demo,
+            ApplicationEventPublisher events) {
+        this.people = people;
+        this.register = register;
+        this.rules = rules;
+        this.usernames = usernames;
+        this.sessions = sessions;
+        this.request = request;
+        this.auditLog = auditLog;
+        this.clock = clock;
+        this.demo = demo;
+        this.events = events;
+    }
+
+    /**
+     * Creates an account without a password or roles.
+     *
+     * @param wished the basis of the username; a number is appended if it is taken
+     * @param email ignored if it is invalid
+     */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public PersonView open(String wished, String displayName, @Nullable String email) {
+        boolean mail = email != null && !rules.check().email(email).refuses();
+        Person person = new Person(
+                UUID.randomUUID(),
+                usernames.of(wished, "persona"),
+                displayName,
+                mail ? email : null,
+                null,
+                true,
+                demo.on(),
+                clock.instant(),
+                null);
+        people.save(person);
+        auditLog.record(PeopleRegister.address(person));
+        events.publishEvent(new PersonAdded(person.id));
+        return person.view();
+    }
+
+    /**
+     * Updates the roles that come from rules. Roles that an administrator granted or revoked are not changed.
+     *
+     * @param before the roles that rules granted until now, each with its rule
+     * @param now the roles that rules grant now, each with its rule
+     * @return the roles that the person now has through a rule
+     */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public Map<Role, String> syncRoles(UUID id, Map<Role, String> before, Map<Role, String> now) {
+        Person person = people.findById(id).orElseThrow(() -> new NotFound("problem.person-not-found"));
+        Map<Role, String> held = new EnumMap<>(Role.class);
+        Set<Role> had = person.roles();
+        before.forEach((role, rule) -> {
+            if (now.containsKey(role)) {
+                held.put(role, now.getOrDefault(role, rule));
+            } else if (had.contains(role) && !revoke(person, role, rule)) {
+                held.put(role, rule);
+            }
+        });
+        now.forEach((role, rule) -> {
+            if (!before.containsKey(role) && !had.contains(role) && grant(person, role, rule)) {
+                held.put(role, rule);
+            }
+        });
+        if (!person.roles().equals(had)) {
+            people.save(person);
+            request.forget(id);
+            events.publishEvent(new PeopleRegister.RolesChanged(id, had, person.roles()));
+        }
+        if (!person.roles().containsAll(had)) {
+            sessions.endAll(person.username);
+        }
+        return held;
+    }
+
+    /** Whether the person can sign in without an external account. */
+    public boolean hasPassword(UUID id) {
+        return people.findById(id).filter(it -> it.passwordHash != null).isPresent();
+    }
+
+    private boolean revoke(Person person, Role role, String rule) {
+        if (role == Role.ADMINISTRATOR && !register.hasAdministratorOtherThan(person.id)) {
+            LOG.warn(
+                    "{} keeps the role ADMINISTRATOR although \"{}\" fits no more: nobody else has it",
+                    person.username,
+                    rule);
+            return false;
+        }
+        person.take(role);
+        auditLog.record(ruleEntry("identity.role-taken-by-rule", person, role, rule));
+        return true;
+    }
+
+    /** Grants the role unless an administrator would be refused too. The next sign-in tries again. */
+    private boolean grant(Person person, Role role, String rule) {
+        if (PeopleRegister.gainsRoleThatExcludesSeats(person.roles(), Set.of(role)) && register.isSeated(person.id)) {
+            LOG.warn(
+                    "{} did not get the role {} by \"{}\": vacate their council seats first",
+                    person.username,
+                    role,
+                    rule);
+            return false;
+        }
+        person.give(role);
+        if (person.organisation != null || rules.check().roles(person.roles()).refuses()) {
+            person.take(role);
+            LOG.warn(
+                    "{} did not get the role {} by \"{}\": it does not go with what {} is already",
+                    person.username,
+                    role,
+                    rule,
+                    person.username);
+            return false;
+        }
+        auditLog.record(ruleEntry("identity.role-given-by-rule", person, role, rule));
+        return true;
+    }
+
+    private static AuditEntry ruleEntry(String event, Person person, Role role, String rule) {
+        return PeopleRegister.entry(event, person).with("role", role.name()).with("rule", rule);
+    }
+}

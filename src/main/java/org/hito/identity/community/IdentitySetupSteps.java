@@ -1,0 +1,55 @@
+package org.hito.identity.community;
+
+import org.hito.identity.People;
+import org.hito.identity.Role;
+import org.hito.platform.CommunityProfile;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.annotation.Order;
+
+/** Declares the setup steps that concern only people and settings. */
+@Configuration(proxyBeanMethods = false)
+class IdentitySetupSteps {
+
+    /** An administrator, a director and a person who decides. */
+    private static final int FEWEST = 3;
+
+    @Bean
+    @Order(1)
+    SetupStep sayWhoWeAre(CommunityProfile profile) {
+        return new SetupStep.Simple(
+                "WHO_WE_ARE",
+                "/community",
+                false,
+                () -> !profile.name().equals(CommunityProfile.WITHOUT_NAME)
+                        && !profile.territory().isEmpty());
+    }
+
+    @Bean
+    @Order(2)
+    SetupStep addPeople(People people) {
+        return new SetupStep.Simple(
+                "PEOPLE",
+                "/invitations",
+                false,
+                () -> !people.having(Role.DIRECTOR).isEmpty()
+                        && people.enabled().size() >= FEWEST);
+    }
+
+    @Bean
+    @Order(11)
+    SetupStep addSecondAdministrator(People people) {
+        return new SetupStep.Simple(
+                "SECOND_ADMINISTRATOR",
+                "/invitations/new",
+                true,
+                () -> people.having(Role.ADMINISTRATOR).size() > 1);
+    }
+
+    @Bean
+    @Order(13)
+    SetupStep nameDataController(CommunityProfile profile) {
+        return new SetupStep.Simple("DATA_CONTROLLER", "/community#part-PERSONAL_DATA", true, () -> profile.controller()
+                .isPresent());
+    }
+}

@@ -1,0 +1,30 @@
+package org.hito.identity.community;
+
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.hito.platform.BadInput;
+import org.hito.platform.UnseenCharacters;
+
+/** A community setting that is typed in rather than chosen from a list. */
+public record TextSetting(String name, Part part, Kind kind, String configured, UnaryOperator<String> reader)
+        implements CommunitySetting {
+
+    /** One line of text. */
+    static String line(String typed, int shortest, int longest) {
+        String line = typed.replaceAll("\\s+", " ");
+        if (line.length() < shortest || line.length() > longest || UnseenCharacters.inLine(line)) {
+            throw new BadInput("problem.setting-text", shortest, longest);
+        }
+        return line;
+    }
+
+    @Override
+    public List<SettingChoice> choices() {
+        return List.of();
+    }
+
+    @Override
+    public String read(String typed) {
+        return reader.apply(typed);
+    }
+}

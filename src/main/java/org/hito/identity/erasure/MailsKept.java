@@ -1,7 +1,0 @@
-package org.hito.identity.erasure;
-
-/** The retention period of sent mails, from the installation's configuration. */
-public interface MailsKept {
-
-    long days();
-}

@@ -1,0 +1,37 @@
+package org.hito.identity.community;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Tests which setup step comes next on the way to the first session. */
+class SetupChecklistTest {
+
+    private record Step(String name, boolean done, boolean canWait, boolean endsTheBeginning) implements SetupStep {
+
+        @Override
+        public String path() {
+            return "/";
+        }
+    }
+
+    @Test
+    void theNextOneIsTheFirstThatCannotWait() {
+        assertThat(SetupChecklist.statuses(List.of(
+                        new Step("NAME", true, false, false),
+                        new Step("MAIL", false, true, false),
+                        new Step("COUNCIL", false, false, false),
+                        new Step("SESSION", false, false, true))))
+                .filteredOn(SetupChecklist.SetupStepStatus::next)
+                .extracting(SetupChecklist.SetupStepStatus::name)
+                .containsExactly("COUNCIL");
+    }
+
+    @Test
+    void nothingIsLeftOnceACouncilHasMet() {
+        assertThat(SetupChecklist.statuses(
+                        List.of(new Step("NAME", false, false, false), new Step("SESSION", true, false, true))))
+                .isEmpty();
+    }
+}

@@ -1,0 +1,69 @@
+package org.hito.identity.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.time.Instant;
+import org.hito.testing.HitoTest;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.session.FindByIndexNameSessionRepository;
+import org.springframework.session.Session;
+
+/** Checks that a session's last access time is stored only periodically, and any other change at once. */
+@HitoTest
+class SessionPersistenceTest {
+
+    private static final Instant BEGUN = Instant.parse("2031-03-04T10:00:00Z");
+
+    @Autowired
+    FindByIndexNameSessionRepository<? extends Session> sessions;
+
+    @Test
+    void pages_within_a_minute_write_nothing() {
+        String id = open(sessions, Duration.ofHours(8));
+
+        assertThat(usedAt(sessions, id, BEGUN.plusSeconds(59))).isEqualTo(BEGUN);
+        assertThat(usedAt(sessions, id, BEGUN.plusSeconds(61))).isEqualTo(BEGUN.plusSeconds(61));
+    }
+
+    @Test
+    void a_short_session_is_kept_more_often() {
+        String id = open(sessions, Duration.ofSeconds(100));
+
+        assertThat(usedAt(sessions, id, BEGUN.plusSeconds(11))).isEqualTo(BEGUN.plusSeconds(11));
+    }
+
+    @Test
+    void a_new_id_counts_at_once() {
+        String id = open(sessions, Duration.ofHours(8));
+
+        String next = renamed(sessions, id);
+
+        assertThat(sessions.findById(id)).isNull();
+        assertThat(sessions.findById(next)).isNotNull();
+    }
+
+    private static <S extends Session> String open(FindByIndexNameSessionRepository<S> sessions, Duration idle) {
+        S session = sessions.createSession();
+        session.setMaxInactiveInterval(idle);
+        session.setLastAccessedTime(BEGUN);
+        sessions.save(session);
+        return session.getId();
+    }
+
+    private static <S extends Session> Instant usedAt(
+            FindByIndexNameSessionRepository<S> sessions, String id, Instant at) {
+        S session = sessions.findById(id);
+        session.setLastAccessedTime(at);
+        sessions.save(session);
+        return sessions.findById(id).getLastAccessedTime();
+    }
+
+    private static <S extends Session> String renamed(FindByIndexNameSessionRepository<S> sessions, String id) {
+        S session = sessions.findById(id);
+        session.changeSessionId();
+        sessions.save(session);
+        return session.getId();
+    }
+}
