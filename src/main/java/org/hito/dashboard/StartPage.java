@@ -157,7 +157,7 @@ public class StartPage {
         List<Vote> votes = votes(person);
         List<InitiativeList.Row> seen = initiatives.first(RATED_INITIATIVES + 1);
         boolean more = seen.size() > RATED_INITIATIVES;
-        List<InitiativeList.Row> mine = more ? initiatives.latestOfMine(RATED_INITIATIVES) : own(seen, person);
+        List<InitiativeList.Row> mine = more ? initiatives.mineOverdueFirst(RATED_INITIATIVES) : own(seen, person);
         return new Content(
                 person,
                 work.mostUrgent(LINES, task -> votes != null && BALLOTS.contains(task.definition())),

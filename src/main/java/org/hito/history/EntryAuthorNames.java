@@ -11,8 +11,8 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.HistoryEntry;
 import org.hito.audit.PeopleNames;
 import org.hito.audit.PeopleNames.Name;
-import org.hito.initiative.Directions;
-import org.hito.initiative.Directions.Direction;
+import org.hito.initiative.DirectorChanges;
+import org.hito.initiative.DirectorChanges.DirectorChange;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -26,18 +26,18 @@ import org.springframework.stereotype.Component;
 class EntryAuthorNames {
 
     private final PeopleNames people;
-    private final Directions directions;
+    private final DirectorChanges directorChanges;
     private final MessageSource messages;
 
-    EntryAuthorNames(PeopleNames people, Directions directions, MessageSource messages) {
+    EntryAuthorNames(PeopleNames people, DirectorChanges directorChanges, MessageSource messages) {
         this.people = people;
-        this.directions = directions;
+        this.directorChanges = directorChanges;
         this.messages = messages;
     }
 
     /** Returns a lookup of each entry's author; it returns null for entries by the process. */
     Function<HistoryEntry, @Nullable Name> in(List<HistoryEntry> entries) {
-        List<Direction> standIns = directions.standIns(entries.stream()
+        List<DirectorChange> standIns = directorChanges.actingDirectorTerms(entries.stream()
                 .flatMap(it -> new AuditStream(it.stream()).initiative().stream())
                 .collect(Collectors.toSet()));
         Set<UUID> ids = new HashSet<>();
@@ -53,14 +53,14 @@ class EntryAuthorNames {
         }
     }
 
-    private @Nullable Name who(HistoryEntry entry, Map<UUID, Name> names, List<Direction> standIns) {
+    private @Nullable Name who(HistoryEntry entry, Map<UUID, Name> names, List<DirectorChange> standIns) {
         UUID actor = entry.actor();
         Name name = actor == null ? null : names.get(actor);
         return actor == null || name == null
                 ? name
                 : new AuditStream(entry.stream())
                         .initiative()
-                        .flatMap(it -> Directions.actedFor(standIns, it, actor, entry.at()))
+                        .flatMap(it -> DirectorChanges.actedFor(standIns, it, actor, entry.at()))
                         .map(names::get)
                         .map(it -> new Name(name.username(), message(name.displayName(), it.displayName())))
                         .orElse(name);

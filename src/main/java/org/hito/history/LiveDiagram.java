@@ -17,7 +17,7 @@ import org.hito.form.FormValue;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.initiative.Initiative;
-import org.hito.initiative.YearTold;
+import org.hito.initiative.InitiativeYears;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageLimit;
 import org.hito.platform.past.Past;
@@ -97,7 +97,7 @@ public class LiveDiagram {
     private final AuditEntryFormatter reading;
     private final HistoryRedactor sight;
     private final ProjectAccess projects;
-    private final YearTold years;
+    private final InitiativeYears years;
     private final Past past;
     private final TaskAssigneeFinder taskAssigneeFinder;
 
@@ -110,7 +110,7 @@ public class LiveDiagram {
             AuditEntryFormatter reading,
             HistoryRedactor sight,
             ProjectAccess projects,
-            YearTold years,
+            InitiativeYears years,
             Past past,
             TaskAssigneeFinder taskAssigneeFinder) {
         this.processes = processes;
@@ -202,11 +202,11 @@ public class LiveDiagram {
     }
 
     /** Returns the initiative's operating years, each of which has its own diagram. */
-    private List<YearTold.Led> operatingYears(Lifecycle lifecycle) {
+    private List<InitiativeYears.YearProcess> operatingYears(Lifecycle lifecycle) {
         return lifecycle.process().equals(LIFECYCLE) ? years.all(lifecycle.key()) : List.of();
     }
 
-    private Stream<ProcessNode> tree(YearTold.Led year) {
+    private Stream<ProcessNode> tree(InitiativeYears.YearProcess year) {
         return processes.tree(year.process(), year.key().toString()).stream();
     }
 

@@ -136,7 +136,7 @@ public class Initiative {
      * @param passed when its past milestones were decided, in order
      * @param launched the day of its official launch, or null if it is not launched yet
      */
-    static Initiative broughtIn(
+    static Initiative imported(
             UUID id,
             String reference,
             Registration data,
@@ -145,7 +145,7 @@ public class Initiative {
             UUID director,
             Instant at) {
         Initiative initiative = registered(id, reference, data, director, at);
-        initiative.stands(data.planned(), passed, launched);
+        initiative.applyProgress(data.planned(), passed, launched);
         return initiative;
     }
 
@@ -155,14 +155,14 @@ public class Initiative {
      * @param days the dates of all milestones, in order: decided before the import, or planned
      * @param passed when the imported milestones were decided
      */
-    public void stoodElsewhere(List<LocalDate> days, List<Instant> passed, @Nullable LocalDate launched) {
-        mustWork();
-        stands(days, passed, launched);
+    public void correctImportedProgress(List<LocalDate> days, List<Instant> passed, @Nullable LocalDate launched) {
+        requireActive();
+        applyProgress(days, passed, launched);
         phase = null;
         status = InitiativeStatus.REGISTERED;
     }
 
-    private void stands(List<LocalDate> days, List<Instant> passed, @Nullable LocalDate launched) {
+    private void applyProgress(List<LocalDate> days, List<Instant> passed, @Nullable LocalDate launched) {
         for (Phase it : Phase.values()) {
             int place = it.ordinal();
             LocalDate day = days.get(place);
@@ -175,14 +175,14 @@ public class Initiative {
     }
 
     /** Corrects the date of a milestone that was decided before the import. */
-    public void decidedElsewhere(Phase phase, LocalDate day, Instant at) {
+    public void correctImportedMilestone(Phase phase, LocalDate day, Instant at) {
         if (milestone(phase).broughtIn()) {
             replace(Milestone.broughtIn(phase, day, at));
         }
     }
 
     /** Corrects the date of an official launch that took place before the import. */
-    public void launchedElsewhere(LocalDate day) {
+    public void correctImportedLaunch(LocalDate day) {
         launchedOn = day;
     }
 
@@ -218,7 +218,7 @@ public class Initiative {
 
     /** Submits the phase's work to the council and increments its number of submissions. */
     public void submit(Phase submitted) {
-        mustWork();
+        requireActive();
         MilestoneStatus now = milestone(submitted).status();
         if (phase != submitted || (now != MilestoneStatus.PENDING && now != MilestoneStatus.RETURNED)) {
             throw new StateMoved("problem.milestone-not-open", submitted.number());
@@ -260,17 +260,17 @@ public class Initiative {
         if (now != MilestoneStatus.SUBMITTED && now != MilestoneStatus.HELD) {
             throw new StateMoved("problem.milestone-not-submitted", submitted.number());
         }
-        replace(milestone(submitted).standing(MilestoneStatus.PENDING));
+        replace(milestone(submitted).withStatus(MilestoneStatus.PENDING));
     }
 
     /** Records that the round on a milestone was adjourned or resumed. */
     public void adjourned(Phase submitted, boolean held) {
-        replace(milestone(submitted).standing(held ? MilestoneStatus.HELD : MilestoneStatus.SUBMITTED));
+        replace(milestone(submitted).withStatus(held ? MilestoneStatus.HELD : MilestoneStatus.SUBMITTED));
     }
 
     /** The official launch before press and community, between M3 and phase IV (Q12). */
     public void launched(LocalDate date) {
-        mustWork();
+        requireActive();
         if (!milestone(Phase.STRUCTURING).status().approved() || launchedOn != null) {
             throw new StateMoved("problem.launch-not-open");
         }
@@ -343,14 +343,14 @@ public class Initiative {
         standInUntil = until;
     }
 
-    void directorIsBack() {
+    void endActingDirectorTerm() {
         standIn = null;
         standInUntil = null;
     }
 
     void succeededBy(UUID successor) {
         mustNotBe(InitiativeStatus.CLOSED);
-        directorIsBack();
+        endActingDirectorTerm();
         director = successor;
     }
 
@@ -394,7 +394,7 @@ public class Initiative {
         closedAt = at;
     }
 
-    private void mustWork() {
+    private void requireActive() {
         mustNotBe(InitiativeStatus.CLOSED, InitiativeStatus.ON_HOLD);
     }
 

@@ -109,7 +109,7 @@ public class InitiativeAccess {
 
     public StatementSpec bind(StatementSpec statement) {
         PersonView person = people.current();
-        Optional<List<Team.Member>> few = team.fewOf(person.id());
+        Optional<List<Team.Member>> few = team.membershipsIfFew(person.id());
         return statement
                 .param(
                         "teams",
@@ -124,7 +124,7 @@ public class InitiativeAccess {
     }
 
     /** Like {@link #bind}, but seats do not count: only the team and auditors pass the conditions. */
-    public StatementSpec bindAtWork(StatementSpec statement) {
+    public StatementSpec bindWithoutSeats(StatementSpec statement) {
         return bind(statement).param("bodies", new UUID[0]);
     }
 
@@ -178,11 +178,11 @@ public class InitiativeAccess {
         UUID person = people.current().id();
         boolean has =
                 team.of(initiative.id()).stream().anyMatch(it -> it.person().equals(person) && it.role() == role);
-        return Permission.granted().unless(!has, () -> notYourPart(initiative.id(), role));
+        return Permission.granted().unless(!has, () -> missingRoleError(initiative.id(), role));
     }
 
     /** The error for a user without this team role. A director who has an acting director is shown who that is and until when. */
-    public NotAllowed notYourPart(UUID id, TeamRole role) {
+    public NotAllowed missingRoleError(UUID id, TeamRole role) {
         Initiative initiative = initiatives.get(id);
         UUID standIn = initiative.standIn();
         LocalDate until = initiative.standInUntil();

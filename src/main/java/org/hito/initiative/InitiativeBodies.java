@@ -30,7 +30,7 @@ public class InitiativeBodies implements RecordDeclaration {
     }
 
     /** Adds both bodies to an audit entry whose event may have changed them. */
-    public static AuditEntry told(AuditEntry entry, Initiative now) {
+    public static AuditEntry withBodies(AuditEntry entry, Initiative now) {
         return entry.with(DECIDES, Objects.toString(now.body(), null))
                 .with(ADVISES, Objects.toString(now.advisoryBody(), null));
     }

@@ -37,7 +37,7 @@ public record InitiativeChoice(List<Option> options, boolean many, String called
      *
      * @param path the page's path
      */
-    public Optional<String> withTheOnly(String path) {
+    public Optional<String> urlOfSingleMatch(String path) {
         List<Option> found = found();
         if (found.size() != 1) {
             return Optional.empty();

@@ -21,25 +21,25 @@ public class InitiativeFrames {
     private final InitiativeAccess access;
     private final People people;
     private final Moments moments;
-    private final LastDays lastDays;
-    private final ClosedDossiers closedDossiers;
-    private final EndDecided endDecided;
+    private final InitiativeEndDates initiativeEndDates;
+    private final DossierRestrictions dossierRestrictions;
+    private final PendingClosures pendingClosures;
     private final SingletonSupplier<List<Destination>> pages;
 
     InitiativeFrames(
             InitiativeAccess access,
             People people,
             Moments moments,
-            LastDays lastDays,
-            ClosedDossiers closedDossiers,
-            EndDecided endDecided,
+            InitiativeEndDates initiativeEndDates,
+            DossierRestrictions dossierRestrictions,
+            PendingClosures pendingClosures,
             ObjectProvider<Destination> pages) {
         this.access = access;
         this.people = people;
         this.moments = moments;
-        this.lastDays = lastDays;
-        this.closedDossiers = closedDossiers;
-        this.endDecided = endDecided;
+        this.initiativeEndDates = initiativeEndDates;
+        this.dossierRestrictions = dossierRestrictions;
+        this.pendingClosures = pendingClosures;
         this.pages = SingletonSupplier.of(() -> pages.stream().toList());
     }
 
@@ -50,7 +50,7 @@ public class InitiativeFrames {
 
     public InitiativeFrame of(Initiative initiative) {
         InitiativeAccess.Sight sight = access.sight(initiative);
-        boolean recused = sight == InitiativeAccess.Sight.BODY && closedDossiers.areClosed(initiative.id());
+        boolean recused = sight == InitiativeAccess.Sight.BODY && dossierRestrictions.areRestricted(initiative.id());
         Map<UUID, PersonView> directors = people.all(initiative.directors());
         return new InitiativeFrame(
                 initiative.id(),
@@ -66,8 +66,8 @@ public class InitiativeFrames {
                 initiative.exclusion(),
                 initiative.late(moments.today()),
                 initiative.heldUntil(),
-                lastDays.of(initiative),
-                initiative.status().open() && initiative.hasOperated() && endDecided.of(initiative.id()),
+                initiativeEndDates.of(initiative),
+                initiative.status().open() && initiative.hasOperated() && pendingClosures.closureInProgress(initiative.id()),
                 sight,
                 new InitiativeMenu(pages.obtain(), new SectionPage.Reader(initiative, sight, recused)));
     }
@@ -104,11 +104,11 @@ public class InitiativeFrames {
                 running == null ? null : running.name(),
                 moments.date(registeredAt),
                 moments.today());
-        return status == InitiativeStatus.ON_HOLD ? resting(line) : line;
+        return status == InitiativeStatus.ON_HOLD ? withoutLateMarks(line) : line;
     }
 
     /** Removes the late marks, because nothing is late during a hold. */
-    private static PhaseLine resting(PhaseLine line) {
+    private static PhaseLine withoutLateMarks(PhaseLine line) {
         return new PhaseLine(
                 line.legs().stream()
                         .map(it -> new PhaseLine.Leg(it.step(), it.number(), it.state(), it.walked(), false))

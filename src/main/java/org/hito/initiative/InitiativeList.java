@@ -119,7 +119,7 @@ public class InitiativeList {
      *
      * @param standIn the acting director until that day, or null
      */
-    public record Leader(String director, @Nullable String standIn, @Nullable LocalDate until) {}
+    public record DirectorNames(String director, @Nullable String standIn, @Nullable LocalDate until) {}
 
     /**
      * An initiative in a list.
@@ -134,7 +134,7 @@ public class InitiativeList {
             InitiativeStatus status,
             @Nullable Phase phase,
             UUID director,
-            @Nullable Leader leader,
+            @Nullable DirectorNames leader,
             boolean demo,
             @Nullable Exclusion exclusion,
             Instant registeredAt,
@@ -173,16 +173,16 @@ public class InitiativeList {
         if (cursor != null) {
             query = query.param("name", cursor.part(0)).param("id", cursor.id(1));
         }
-        List<ListedRow> found =
-                query.query((row, n) -> ListedRow.of(row, today)).list();
-        PageOf<ListedRow> page =
+        List<InitiativeListRow> found =
+                query.query((row, n) -> InitiativeListRow.of(row, today)).list();
+        PageOf<InitiativeListRow> page =
                 PageOf.cut(found, limit, it -> Cursor.of(it.sortName(), it.row().id()));
         Map<UUID, PersonView> directors = directors(page.items());
-        return page.map(it -> it.ledBy(directors));
+        return page.map(it -> it.withDirectors(directors));
     }
 
     /** The ids of the first visible initiatives, by name, that match this search term. */
-    public List<UUID> called(String word, int limit) {
+    public List<UUID> search(String word, int limit) {
         return access.bind(jdbc.sql("SELECT i.id FROM initiative i WHERE " + InitiativeAccess.SEEN
                         + " AND i.search_text LIKE ALL (:words)" + ORDER + " LIMIT :rows"))
                 .param("words", SearchWords.all(word))
@@ -191,8 +191,8 @@ public class InitiativeList {
                 .list();
     }
 
-    private Map<UUID, PersonView> directors(List<ListedRow> rows) {
-        return people.all(rows.stream().flatMap(ListedRow::directors).toList());
+    private Map<UUID, PersonView> directors(List<InitiativeListRow> rows) {
+        return people.all(rows.stream().flatMap(InitiativeListRow::directors).toList());
     }
 
     private StatementSpec query(Selection selection, String where, int rows) {
@@ -203,15 +203,15 @@ public class InitiativeList {
 
     private List<Row> rows(String where, UnaryOperator<StatementSpec> bind, int most) {
         LocalDate today = moments.today();
-        List<ListedRow> found = bind.apply(query(Selection.LISTED, where, most))
-                .query((row, n) -> ListedRow.of(row, today))
+        List<InitiativeListRow> found = bind.apply(query(Selection.LISTED, where, most))
+                .query((row, n) -> InitiativeListRow.of(row, today))
                 .list();
         Map<UUID, PersonView> directors = directors(found);
-        return found.stream().map(it -> it.ledBy(directors)).toList();
+        return found.stream().map(it -> it.withDirectors(directors)).toList();
     }
 
     /** The initiatives of the current user's teams: late ones first, the longest overdue on top, then the others by name. */
-    public List<Row> latestOfMine(int rows) {
+    public List<Row> mineOverdueFirst(int rows) {
         if (team.rolesOf(people.current().id()).isEmpty()) {
             return List.of();
         }

@@ -15,15 +15,15 @@ interface InitiativeRepository extends ListCrudRepository<Initiative, UUID> {
     Optional<Initiative> findLocked(UUID id);
 
     @Schema(name = "Named")
-    record Named(UUID id, String name) {}
+    record NameRow(UUID id, String name) {}
 
     @Query("SELECT id, name FROM initiative WHERE id IN (:ids)")
-    List<Named> named(Collection<UUID> ids);
+    List<NameRow> named(Collection<UUID> ids);
 
-    record Before(UUID id, UUID body) {}
+    record BodyRow(UUID id, UUID body) {}
 
     @Query("SELECT id, body FROM initiative WHERE id IN (:ids) AND body IS NOT NULL")
-    List<Before> bodies(Collection<UUID> ids);
+    List<BodyRow> bodies(Collection<UUID> ids);
 
     @Query("SELECT planned FROM initiative_milestone WHERE initiative = :id AND phase = :phase")
     Optional<LocalDate> planned(UUID id, Phase phase);
@@ -31,16 +31,16 @@ interface InitiativeRepository extends ListCrudRepository<Initiative, UUID> {
     @Query("SELECT status FROM initiative WHERE id = :id")
     Optional<String> status(UUID id);
 
-    record Standing(UUID id, String status) {}
+    record StatusRow(UUID id, String status) {}
 
     @Query("SELECT id, status FROM initiative WHERE id IN (:ids)")
-    List<Standing> statuses(Collection<UUID> ids);
+    List<StatusRow> statuses(Collection<UUID> ids);
 
     @Query("SELECT id FROM initiative WHERE status NOT IN ('CLOSED', 'ON_HOLD') ORDER BY reference")
     List<UUID> atWork();
 
     @Query("SELECT id, name FROM initiative WHERE status NOT IN ('CLOSED', 'ON_HOLD') ORDER BY reference")
-    List<Named> namesAtWork();
+    List<NameRow> namesAtWork();
 
     @Query("SELECT id FROM initiative WHERE 'OPERATING' IN (status, status_before_hold) ORDER BY reference")
     List<UUID> operating();

@@ -34,12 +34,12 @@ import org.springframework.transaction.annotation.Transactional;
 public class Initiatives {
 
     private final InitiativeRepository repository;
-    private final WholeInitiatives whole;
+    private final InitiativeReader whole;
     private final Team team;
     private final AuditLog auditLog;
     private final Clock clock;
 
-    Initiatives(InitiativeRepository repository, WholeInitiatives whole, Team team, AuditLog auditLog, Clock clock) {
+    Initiatives(InitiativeRepository repository, InitiativeReader whole, Team team, AuditLog auditLog, Clock clock) {
         this.repository = repository;
         this.whole = whole;
         this.team = team;
@@ -63,7 +63,7 @@ public class Initiatives {
         return ids.isEmpty()
                 ? Map.of()
                 : repository.named(ids).stream()
-                        .collect(Collectors.toMap(InitiativeRepository.Named::id, InitiativeRepository.Named::name));
+                        .collect(Collectors.toMap(InitiativeRepository.NameRow::id, InitiativeRepository.NameRow::name));
     }
 
     /** The council that decides on each, by id; those that have none are left out. */
@@ -71,7 +71,7 @@ public class Initiatives {
         return ids.isEmpty()
                 ? Map.of()
                 : repository.bodies(ids).stream()
-                        .collect(Collectors.toMap(InitiativeRepository.Before::id, InitiativeRepository.Before::body));
+                        .collect(Collectors.toMap(InitiativeRepository.BodyRow::id, InitiativeRepository.BodyRow::body));
     }
 
     /** The day for which the milestone of a phase is planned. */
@@ -82,7 +82,7 @@ public class Initiatives {
     public InitiativeStatus status(UUID id) {
         return ReadOnce.read(
                 new StatusOf(id),
-                () -> known(id, repository.status(id).orElseThrow(() -> new NotFound("problem.initiative-not-found"))));
+                () -> parseStatus(id, repository.status(id).orElseThrow(() -> new NotFound("problem.initiative-not-found"))));
     }
 
     private record StatusOf(UUID id) {}
@@ -93,11 +93,11 @@ public class Initiatives {
                 ? Map.of()
                 : ReadOnce.read(new StatusesOf(Set.copyOf(ids)), () -> repository.statuses(ids).stream()
                         .collect(Collectors.toUnmodifiableMap(
-                                InitiativeRepository.Standing::id, it -> known(it.id(), it.status()))));
+                                InitiativeRepository.StatusRow::id, it -> parseStatus(it.id(), it.status()))));
     }
 
     /** Parses the stored status. If it is invalid, returns the closest valid one. */
-    private InitiativeStatus known(UUID id, String status) {
+    private InitiativeStatus parseStatus(UUID id, String status) {
         return StoredWord.known(InitiativeStatus.class, status)
                 .orElseGet(() -> whole.all(List.of(id)).get(0).status());
     }
@@ -110,13 +110,13 @@ public class Initiatives {
     }
 
     /** The active initiatives with this name, ignoring case, accents and punctuation. */
-    public List<Initiative> atWorkCalled(String name) {
+    public List<Initiative> activeWithName(String name) {
         String plain = PlainName.of(name);
         return plain.isEmpty()
                 ? List.of()
                 : all(repository.namesAtWork().stream()
                         .filter(it -> PlainName.of(it.name()).equals(plain))
-                        .map(InitiativeRepository.Named::id)
+                        .map(InitiativeRepository.NameRow::id)
                         .toList());
     }
 
@@ -131,7 +131,7 @@ public class Initiatives {
     }
 
     /** Throws if the initiative is on hold or closed. */
-    public void mustBeAtWork(UUID id) {
+    public void requireActive(UUID id) {
         status(id).work().require();
     }
 
@@ -152,7 +152,7 @@ public class Initiatives {
      * @param launched the day of its official launch, or null if it is not launched yet
      */
     @Transactional(propagation = Propagation.MANDATORY)
-    public Initiative bringIn(Registration data, List<Instant> passed, @Nullable LocalDate launched, UUID director) {
+    public Initiative importExisting(Registration data, List<Instant> passed, @Nullable LocalDate launched, UUID director) {
         return begin(data, director, passed, launched);
     }
 
@@ -160,7 +160,7 @@ public class Initiatives {
         Instant now = clock.instant();
         String reference = "IC-%d-%03d".formatted(now.atZone(ZoneOffset.UTC).getYear(), repository.nextReference());
         Initiative initiative = repository.save(
-                Initiative.broughtIn(UUID.randomUUID(), reference, data, passed, launched, director, now));
+                Initiative.imported(UUID.randomUUID(), reference, data, passed, launched, director, now));
         team.add(initiative.id(), director, TeamRole.DIRECTOR, now);
         if (data.professional() != null) {
             team.add(initiative.id(), data.professional(), TeamRole.PROFESSIONAL, now);
@@ -186,7 +186,7 @@ public class Initiatives {
                                 .skip(passed.size())
                                 .map(Object::toString)
                                 .toList());
-        auditLog.record(team.tell(registered, initiative.id()));
+        auditLog.record(team.withTeam(registered, initiative.id()));
         return initiative;
     }
 

@@ -35,7 +35,7 @@ public record Milestone(
         return new Milestone(phase, MilestoneStatus.SUBMITTED, round + 1, planned, null, false);
     }
 
-    Milestone standing(MilestoneStatus now) {
+    Milestone withStatus(MilestoneStatus now) {
         return new Milestone(phase, now, round, planned, decided, broughtIn);
     }
 

@@ -28,7 +28,7 @@ public class PlanChanges {
         this.jdbc = jdbc;
     }
 
-    public void keep(UUID initiative, Move move, @Nullable UUID person, Instant at) {
+    public void store(UUID initiative, Move move, @Nullable UUID person, Instant at) {
         jdbc.sql(
                         """
                         INSERT INTO initiative_plan_change (initiative, phase, day_before, day_after, person, at)

@@ -80,7 +80,7 @@ public class Team {
      * The person's memberships, or empty if there are many. Those of a person in thousands of initiatives are looked up only
      * for the rows that a list shows.
      */
-    public Optional<List<Member>> fewOf(UUID person) {
+    public Optional<List<Member>> membershipsIfFew(UUID person) {
         return past.now(() -> ReadOnce.read(new FewOf(person), () -> Optional.of(
                         jdbc.sql("SELECT initiative, person, role FROM initiative_member WHERE person = ? LIMIT ?")
                                 .params(person, FEW + 1)
@@ -108,7 +108,7 @@ public class Team {
 
     /** Whether the person currently has any role in the team. */
     public boolean has(UUID initiative, UUID person) {
-        return fewOf(person)
+        return membershipsIfFew(person)
                 .map(all -> all.stream().anyMatch(it -> it.initiative().equals(initiative)))
                 .orElseGet(() -> past.now(() -> ReadOnce.read(new Has(initiative, person), () -> jdbc.sql(
                                 "SELECT EXISTS (SELECT 1 FROM initiative_member WHERE initiative = ? AND person = ?)")
@@ -136,7 +136,7 @@ public class Team {
     /** The person's memberships in the given initiatives. */
     public List<Member> membershipsOf(UUID person, Collection<UUID> initiatives) {
         return ReadOnce.read(
-                new PartsIn(person, Set.copyOf(initiatives)),
+                new MembershipsIn(person, Set.copyOf(initiatives)),
                 () -> past.now(() -> jdbc.sql(
                                 "SELECT initiative, person, role FROM initiative_member WHERE person = ? AND initiative = ANY (?)")
                         .params(person, initiatives.toArray(UUID[]::new))
@@ -144,9 +144,9 @@ public class Team {
                         .list()));
     }
 
-    private record PartsIn(UUID person, Set<UUID> initiatives) {}
+    private record MembershipsIn(UUID person, Set<UUID> initiatives) {}
 
-    private List<Map<String, String>> told(UUID initiative) {
+    private List<Map<String, String>> auditValues(UUID initiative) {
         return jdbc.sql("SELECT person, role FROM initiative_member WHERE initiative = ? ORDER BY role, person")
                 .param(initiative)
                 .query((row, n) -> Map.of("person", row.getString("person"), "role", row.getString("role")))
@@ -154,8 +154,8 @@ public class Team {
     }
 
     /** Adds the current team, read again after the change, to an audit entry. */
-    AuditEntry tell(AuditEntry entry, UUID initiative) {
-        return entry.with(TOLD, told(initiative))
+    AuditEntry withTeam(AuditEntry entry, UUID initiative) {
+        return entry.with(TOLD, auditValues(initiative))
                 .with(
                         SINCE,
                         jdbc.sql("SELECT since FROM initiative_member WHERE initiative = ? ORDER BY role, person")

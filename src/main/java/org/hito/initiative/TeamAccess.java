@@ -36,7 +36,7 @@ public class TeamAccess {
         this.people = people;
     }
 
-    public boolean records(Initiative initiative) {
+    public boolean mayRecord(Initiative initiative) {
         return permission(initiative.id(), initiative::status).isGranted();
     }
 
@@ -46,7 +46,7 @@ public class TeamAccess {
     }
 
     private Permission permission(UUID initiative, Supplier<InitiativeStatus> status) {
-        return runs(initiative)
+        return isManager(initiative)
                 ? status.get().work()
                 : Permission.granted().unless(true, () -> new NotAllowed(NOT_OF_TEAM));
     }
@@ -71,7 +71,7 @@ public class TeamAccess {
                 : Permission.granted().unless(true, () -> new NotAllowed("problem.team-members-only"));
     }
 
-    private boolean runs(UUID initiative) {
+    private boolean isManager(UUID initiative) {
         return memberships(initiative).stream().anyMatch(it -> it.role() != TeamRole.SECRETARY);
     }
 
@@ -122,7 +122,7 @@ public class TeamAccess {
                 .distinct()
                 .toList();
         List<Initiative> mine = initiatives.all(ids).stream()
-                .filter(this::records)
+                .filter(this::mayRecord)
                 .sorted(Comparator.comparing(Initiative::name))
                 .toList();
         if (mine.isEmpty()) {

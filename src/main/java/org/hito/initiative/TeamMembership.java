@@ -48,7 +48,7 @@ public class TeamMembership {
         AuditEntry entry = AuditEntry.of(AuditStream.initiative(change.initiative()), event)
                 .with("person", change.person().toString())
                 .with("role", change.role().name());
-        auditLog.record(team.tell(entry, change.initiative()));
+        auditLog.record(team.withTeam(entry, change.initiative()));
         if (change.role() != TeamRole.SERVICE_ACCOUNT) {
             events.publishEvent(change);
         }

@@ -60,7 +60,7 @@ class TeamPlaces implements SeatsToFill {
     }
 
     @Override
-    public void give(UUID seat, UUID person) {
+    public void assign(UUID seat, UUID person) {
         places().filter(it -> it.id().equals(seat))
                 .findFirst()
                 .ifPresent(it -> membership.join(it.initiative(), person, it.role()));

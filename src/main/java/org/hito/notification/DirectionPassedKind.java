@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.initiative.DirectionKind;
-import org.hito.initiative.DirectionPassed;
+import org.hito.initiative.DirectorChangeKind;
+import org.hito.initiative.DirectorChanged;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.Actor;
@@ -49,7 +49,7 @@ class DirectionPassedKind implements NoticeKind {
     }
 
     @EventListener
-    void on(DirectionPassed event) {
+    void on(DirectorChanged event) {
         Map<String, String> facts = new HashMap<>(Map.of(
                 "what", event.kind() == null ? "BACK" : event.kind().name(),
                 "from", (event.kind() == null ? event.from() : event.director()).toString(),
@@ -75,7 +75,7 @@ class DirectionPassedKind implements NoticeKind {
         UUID directing = UUID.fromString(occasion.facts().getOrDefault("directing", from.toString()));
         String what = occasion.fact("what");
         // A director who has a successor may no longer see the initiative.
-        String path = what.equals(DirectionKind.SUCCESSOR.name())
+        String path = what.equals(DirectorChangeKind.SUCCESSOR.name())
                 ? "/initiatives"
                 : "/initiatives/" + initiative + "/direction";
         return Optional.of(News.of(Set.copyOf(List.of(from, directing, to)), "notification.direction-" + what, path)

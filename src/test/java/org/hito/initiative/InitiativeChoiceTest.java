@@ -32,21 +32,21 @@ class InitiativeChoiceTest {
 
     @Test
     void takesTheOnlyOneAndKeepsTheOtherFilters() {
-        assertThat(choice(List.of(COFFEE), null).withTheOnly("/projects"))
+        assertThat(choice(List.of(COFFEE), null).urlOfSingleMatch("/projects"))
                 .contains("/projects?kind=PORTAL&initiative=" + COFFEE.id());
-        assertThat(choice(List.of(COFFEE, COFFEE_TOO), COFFEE.id()).withTheOnly("/projects"))
+        assertThat(choice(List.of(COFFEE, COFFEE_TOO), COFFEE.id()).urlOfSingleMatch("/projects"))
                 .as("beside the one that was chosen before")
                 .contains("/projects?kind=PORTAL&initiative=" + COFFEE_TOO.id());
     }
 
     @Test
     void leavesItToThePersonOtherwise() {
-        assertThat(choice(List.of(COFFEE, COFFEE_TOO), null).withTheOnly("/projects"))
+        assertThat(choice(List.of(COFFEE, COFFEE_TOO), null).urlOfSingleMatch("/projects"))
                 .isEmpty();
-        assertThat(choice(List.of(), null).withTheOnly("/projects")).isEmpty();
-        assertThat(choice(List.of(COFFEE), COFFEE.id()).withTheOnly("/projects"))
+        assertThat(choice(List.of(), null).urlOfSingleMatch("/projects")).isEmpty();
+        assertThat(choice(List.of(COFFEE), COFFEE.id()).urlOfSingleMatch("/projects"))
                 .isEmpty();
-        assertThat(new InitiativeChoice(List.of(COFFEE), false, "", null).withTheOnly("/projects"))
+        assertThat(new InitiativeChoice(List.of(COFFEE), false, "", null).urlOfSingleMatch("/projects"))
                 .as("a list that is short enough")
                 .isEmpty();
     }

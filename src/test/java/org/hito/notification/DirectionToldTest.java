@@ -9,8 +9,8 @@ import org.hito.assurance.finding.FindingReassigned;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.identity.People;
-import org.hito.initiative.DirectionKind;
-import org.hito.initiative.PassDirection;
+import org.hito.initiative.DirectorChangeKind;
+import org.hito.initiative.DirectorHandover;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,7 +29,7 @@ class DirectionToldTest {
     CreationScene creation;
 
     @Autowired
-    PassDirection direction;
+    DirectorHandover direction;
 
     @Autowired
     People people;
@@ -56,7 +56,7 @@ class DirectionToldTest {
         creation.as(
                 stage.director(),
                 () -> creation.inTransaction(() -> {
-                    direction.standIn(stage.initiative(), other, LocalDate.of(2190, 3, 12), "Una licencia");
+                    direction.nameActingDirector(stage.initiative(), other, LocalDate.of(2190, 3, 12), "Una licencia");
                     return true;
                 }));
 
@@ -74,7 +74,7 @@ class DirectionToldTest {
     @ParameterizedTest
     @CsvSource({"SUCCESSOR, false, sucede a", "SUCCESSOR, true, sucede a", "STAND_IN, false, reemplaza a"})
     void the_director_and_the_stand_in_are_both_notified_of_the_next_change(
-            DirectionKind kind, boolean standInStays, String verb) {
+            DirectorChangeKind kind, boolean standInStays, String verb) {
         Stage stage = creation.registered();
         UUID standIn = creation.person("reemplazo", "PROFESSIONAL");
         UUID next = standInStays ? standIn : creation.person("siguiente", "PROFESSIONAL");
@@ -85,7 +85,7 @@ class DirectionToldTest {
         creation.as(
                 stage.director(),
                 () -> creation.inTransaction(() -> {
-                    direction.standIn(stage.initiative(), standIn, LocalDate.of(2190, 3, 12), "Una licencia");
+                    direction.nameActingDirector(stage.initiative(), standIn, LocalDate.of(2190, 3, 12), "Una licencia");
                     return true;
                 }));
         rounds.round();
@@ -93,10 +93,10 @@ class DirectionToldTest {
         creation.as(
                 stage.director(),
                 () -> creation.inTransaction(() -> {
-                    if (kind == DirectionKind.SUCCESSOR) {
-                        direction.succeed(stage.initiative(), next, "Una renuncia");
+                    if (kind == DirectorChangeKind.SUCCESSOR) {
+                        direction.nameSuccessor(stage.initiative(), next, "Una renuncia");
                     } else {
-                        direction.standIn(stage.initiative(), next, LocalDate.of(2190, 4, 12), "Otra licencia");
+                        direction.nameActingDirector(stage.initiative(), next, LocalDate.of(2190, 4, 12), "Otra licencia");
                     }
                     return true;
                 }));

@@ -190,7 +190,7 @@ class AuditSearchTermResolver {
     private Set<UUID> matchingIds(String word, Locale locale) {
         Set<UUID> found = new HashSet<>(matters.roundsTitled(word, locale));
         found.addAll(people.matching(word, PageLimit.MAX));
-        found.addAll(initiatives.called(word, PageLimit.MAX));
+        found.addAll(initiatives.search(word, PageLimit.MAX));
         List<UUID> called = projects.called(word, PageLimit.MAX);
         found.addAll(called);
         found.addAll(tasks.ofProjects(called));

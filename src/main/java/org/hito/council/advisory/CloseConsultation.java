@@ -94,7 +94,7 @@ public class CloseConsultation
         return Permission.granted()
                 .unless(
                         !context.reader().directed().contains(initiative),
-                        () -> access.notYourPart(initiative, TeamRole.DIRECTOR));
+                        () -> access.missingRoleError(initiative, TeamRole.DIRECTOR));
     }
 
     @Override

@@ -68,6 +68,6 @@ class BodyOfInitiative {
                 .with("body", body.id().toString())
                 .with("name", body.name())
                 .with("bodyKind", body.kind().name());
-        auditLog.record(InitiativeBodies.told(grounds == null ? named : named.with("grounds", grounds), now));
+        auditLog.record(InitiativeBodies.withBodies(grounds == null ? named : named.with("grounds", grounds), now));
     }
 }

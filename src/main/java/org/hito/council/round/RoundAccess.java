@@ -10,7 +10,7 @@ import org.hito.council.item.Item;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
-import org.hito.initiative.ClosedDossiers;
+import org.hito.initiative.DossierRestrictions;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.initiative.Initiatives;
@@ -22,7 +22,7 @@ import org.springframework.stereotype.Component;
 
 /** Decides who may see a round and its documents, and whether voting on it can proceed. Users without access get "not found". */
 @Component
-public class RoundAccess implements ClosedDossiers {
+public class RoundAccess implements DossierRestrictions {
 
     private static final Set<Sight> ENOUGH = EnumSet.of(Sight.AUDIT, Sight.TEAM, Sight.BODY);
 
@@ -80,7 +80,7 @@ public class RoundAccess implements ClosedDossiers {
     /** Fails if the matter's initiative is on hold or has ended. */
     public void requireActiveInitiative(Item item) {
         if (item.initiative() != null) {
-            initiatives.mustBeAtWork(item.initiative());
+            initiatives.requireActive(item.initiative());
         }
     }
 

@@ -3,7 +3,7 @@ package org.hito.creation.check;
 import java.util.List;
 import java.util.UUID;
 import org.hito.council.rule.RuleMessage;
-import org.hito.initiative.DesignedThings;
+import org.hito.initiative.UnfoundedStructures;
 import org.hito.initiative.Phase;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -13,10 +13,10 @@ import org.springframework.transaction.annotation.Transactional;
 @Component
 public class CheckFoundations {
 
-    private final List<DesignedThings> designed;
+    private final List<UnfoundedStructures> designed;
     private final PhaseChecks checks;
 
-    CheckFoundations(List<DesignedThings> designed, PhaseChecks checks) {
+    CheckFoundations(List<UnfoundedStructures> designed, PhaseChecks checks) {
         this.designed = designed;
         this.checks = checks;
     }

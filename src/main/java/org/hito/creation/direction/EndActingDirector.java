@@ -7,7 +7,7 @@ import org.hito.command.Irreversible;
 import org.hito.command.Redirect;
 import org.hito.command.ReasonRequest;
 import org.hito.initiative.Initiatives;
-import org.hito.initiative.PassDirection;
+import org.hito.initiative.DirectorHandover;
 import org.hito.platform.Permission;
 import org.springframework.core.annotation.Order;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -26,14 +26,14 @@ public class EndActingDirector implements InputCommand<DirectedInitiative, Reaso
 
     private final DirectorChangeAccess directorChangeAccess;
     private final HandOverInitiative handOverInitiative;
-    private final PassDirection direction;
+    private final DirectorHandover direction;
     private final Initiatives initiatives;
     private final TransactionTemplate transaction;
 
     EndActingDirector(
             DirectorChangeAccess directorChangeAccess,
             HandOverInitiative handOverInitiative,
-            PassDirection direction,
+            DirectorHandover direction,
             Initiatives initiatives,
             TransactionTemplate transaction) {
         this.directorChangeAccess = directorChangeAccess;
@@ -64,7 +64,7 @@ public class EndActingDirector implements InputCommand<DirectedInitiative, Reaso
     /** Ends all expired terms, each in its own transaction. */
     public void endExpired() {
         direction
-                .over()
+                .withExpiredActingDirector()
                 .forEach(id -> transaction.executeWithoutResult(status -> handOverInitiative.returnToDirector(initiatives.get(id), null)));
     }
 }

@@ -6,7 +6,7 @@ import java.util.UUID;
 import org.hito.council.condition.ReassignConditions;
 import org.hito.council.round.RecuseDirector;
 import org.hito.initiative.Initiative;
-import org.hito.initiative.PassDirection;
+import org.hito.initiative.DirectorHandover;
 import org.hito.workflow.task.InboxTasks;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -25,9 +25,9 @@ class HandOverInitiative {
     private final RecuseDirector recuse;
     private final ReassignConditions conditions;
     private final InboxTasks tasks;
-    private final PassDirection direction;
+    private final DirectorHandover direction;
 
-    HandOverInitiative(RecuseDirector recuse, ReassignConditions conditions, InboxTasks tasks, PassDirection direction) {
+    HandOverInitiative(RecuseDirector recuse, ReassignConditions conditions, InboxTasks tasks, DirectorHandover direction) {
         this.recuse = recuse;
         this.conditions = conditions;
         this.tasks = tasks;
@@ -39,16 +39,16 @@ class HandOverInitiative {
         recuse.execute(initiative.id(), person);
         reassignWork(initiative, person);
         if (until == null) {
-            direction.succeed(initiative.id(), person, grounds);
+            direction.nameSuccessor(initiative.id(), person, grounds);
         } else {
-            direction.standIn(initiative.id(), person, until, grounds);
+            direction.nameActingDirector(initiative.id(), person, until, grounds);
         }
     }
 
     /** @param grounds the reason for ending early, or null if the term has expired */
     void returnToDirector(Initiative initiative, @Nullable String grounds) {
         reassignWork(initiative, initiative.director());
-        direction.back(initiative.id(), grounds);
+        direction.returnToDirector(initiative.id(), grounds);
     }
 
     private void reassignWork(Initiative initiative, UUID to) {

@@ -14,7 +14,7 @@ import org.hito.form.FormOption;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
-import org.hito.initiative.DirectionKind;
+import org.hito.initiative.DirectorChangeKind;
 import org.hito.initiative.Initiative;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
@@ -102,10 +102,10 @@ public class NameDirector implements FormCommand<DirectedInitiative, DirectedIni
         UUID person = person(form.person());
         seats.permission(initiative, person)
                 .unless(
-                        form.kind() == DirectionKind.STAND_IN && person.equals(initiative.director()),
+                        form.kind() == DirectorChangeKind.STAND_IN && person.equals(initiative.director()),
                         () -> new StateMoved("problem.former-director-stands-in"))
                 .require();
-        handOverInitiative.to(initiative, person, form.kind() == DirectionKind.STAND_IN ? form.until() : null, form.grounds());
+        handOverInitiative.to(initiative, person, form.kind() == DirectorChangeKind.STAND_IN ? form.until() : null, form.grounds());
         return directorChangeAccess.changed(initiative);
     }
 

@@ -1,7 +1,7 @@
 package org.hito.creation.direction;
 
 import java.time.LocalDate;
-import org.hito.initiative.DirectionKind;
+import org.hito.initiative.DirectorChangeKind;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,4 +10,4 @@ import org.jspecify.annotations.Nullable;
  * @param person username
  * @param until the last day of an acting director; null for a successor
  */
-public record NameDirectorForm(DirectionKind kind, String person, @Nullable LocalDate until, String grounds) {}
+public record NameDirectorForm(DirectorChangeKind kind, String person, @Nullable LocalDate until, String grounds) {}

@@ -9,7 +9,7 @@ import org.hito.creation.check.PhaseChecks;
 import org.hito.creation.phase.Registrations;
 import org.hito.creation.phase.Remarks;
 import org.hito.document.Documents;
-import org.hito.initiative.Directions;
+import org.hito.initiative.DirectorChanges;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Phase;
 import org.hito.workflow.task.FormEntry;
@@ -28,7 +28,7 @@ public class DossierContent {
     private final Remarks remarks;
     private final DossierOpinions opinions;
     private final Documents documents;
-    private final Directions directions;
+    private final DirectorChanges directorChanges;
     private final JsonMapper json;
     private final DossierWaivers waivers;
 
@@ -39,7 +39,7 @@ public class DossierContent {
             Remarks remarks,
             DossierOpinions opinions,
             Documents documents,
-            Directions directions,
+            DirectorChanges directorChanges,
             JsonMapper json,
             DossierWaivers waivers) {
         this.dossiers = dossiers;
@@ -48,7 +48,7 @@ public class DossierContent {
         this.remarks = remarks;
         this.opinions = opinions;
         this.documents = documents;
-        this.directions = directions;
+        this.directorChanges = directorChanges;
         this.json = json;
         this.waivers = waivers;
     }
@@ -70,7 +70,7 @@ public class DossierContent {
                     .put("formVersion", storedRegistration.formVersion())
                     .put(
                             "author",
-                            Objects.requireNonNullElseGet(storedRegistration.correctedBy(), () -> directions.first(initiative))
+                            Objects.requireNonNullElseGet(storedRegistration.correctedBy(), () -> directorChanges.first(initiative))
                                     .toString())
                     .put(
                             "at",

@@ -14,7 +14,7 @@ import org.hito.creation.phase.NotifyDelay;
 import org.hito.creation.phase.PhaseModels;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeFormalised;
-import org.hito.initiative.InitiativePlacedAnew;
+import org.hito.initiative.InitiativeImportCorrected;
 import org.hito.initiative.Phase;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
@@ -84,7 +84,7 @@ class CorrectImportedPhase {
             Initiative initiative, List<LocalDate> all, List<PassedMilestone> passed, @Nullable LocalDate launched) {
         permission(initiative).require();
         List<Instant> moments = passed.stream().map(it -> days.moment(it.day())).toList();
-        initiative.stoodElsewhere(all, moments, launched);
+        initiative.correctImportedProgress(all, moments, launched);
     }
 
     /** Moves the process; the initiative itself has already been changed. */
@@ -101,7 +101,7 @@ class CorrectImportedPhase {
                         form.launchedOn() == null ? null : form.launchedOn().toString())
                 .with("grounds", form.grounds()));
         processes.end(PhaseModels.LIFECYCLE, List.of(id.toString()));
-        turn.announce(new InitiativePlacedAnew(id));
+        turn.announce(new InitiativeImportCorrected(id));
         form.passed().forEach(it -> delays.submitted(id, it.phase()));
         if (now == Standing.OPERATING) {
             has.scheduleAsPlanned(id);

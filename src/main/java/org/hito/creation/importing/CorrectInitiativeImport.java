@@ -169,9 +169,9 @@ public class CorrectInitiativeImport implements FormCommand<InitiativeImportCont
             if (moves) {
                 place.change(it, form.days(it), form.passed(), form.launchedOn());
             } else {
-                form.passed().forEach(now -> it.decidedElsewhere(now.phase(), now.day(), days.moment(now.day())));
+                form.passed().forEach(now -> it.correctImportedMilestone(now.phase(), now.day(), days.moment(now.day())));
                 if (form.launchedOn() != null) {
-                    it.launchedElsewhere(form.launchedOn());
+                    it.correctImportedLaunch(form.launchedOn());
                 }
             }
             return it;

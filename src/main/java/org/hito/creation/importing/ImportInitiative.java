@@ -61,7 +61,7 @@ class ImportInitiative {
         Phase phase = form.phase().phase();
         List<PassedMilestone> passed = form.passed();
         UUID id = initiatives
-                .bringIn(
+                .importExisting(
                         registration,
                         passed.stream().map(it -> days.moment(it.day())).toList(),
                         form.launchedOn(),

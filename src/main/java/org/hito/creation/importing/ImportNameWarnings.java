@@ -40,7 +40,7 @@ public class ImportNameWarnings {
 
     /** @param data answers of the form as they were typed */
     public List<String> warnings(ObjectNode data) {
-        Stream<String> here = initiatives.atWorkCalled(data.path("name").asString("")).stream()
+        Stream<String> here = initiatives.activeWithName(data.path("name").asString("")).stream()
                 .filter(it -> access.sight(it) != Sight.NONE)
                 .map(it -> text("creation.arrival.known.initiative", it.name(), it.reference()));
         Set<String> actors =

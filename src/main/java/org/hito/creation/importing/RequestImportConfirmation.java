@@ -183,7 +183,7 @@ public class RequestImportConfirmation implements ButtonCommand<InitiativeImport
         included.forEach(it -> imports.update(it, InitiativeImport.Confirmation.ASKED, item));
         AuditEntry asked = AuditEntry.of(AuditStream.initiative(id), "initiative.confirmation-asked")
                 .with("item", item.toString());
-        auditLog.record(InitiativeBodies.told(asked, initiative));
+        auditLog.record(InitiativeBodies.withBodies(asked, initiative));
     }
 
     private String text(InitiativeImport initiativeImport, List<ImportedWorkbook> included) {

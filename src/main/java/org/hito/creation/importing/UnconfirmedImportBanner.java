@@ -1,7 +1,7 @@
 package org.hito.creation.importing;
 
 import java.util.List;
-import org.hito.initiative.BesideOverview;
+import org.hito.initiative.OverviewFollowUps;
 import org.hito.initiative.Initiative;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -11,7 +11,7 @@ import org.springframework.stereotype.Component;
 /** Shows on the overview that the council has not confirmed an imported initiative. */
 @Component
 @Order(0)
-class UnconfirmedImportBanner implements BesideOverview {
+class UnconfirmedImportBanner implements OverviewFollowUps {
 
     private final InitiativeImportTable arrivals;
     private final MessageSource texts;

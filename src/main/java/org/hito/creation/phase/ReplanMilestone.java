@@ -166,7 +166,7 @@ public class ReplanMilestone implements InputCommand<Initiative, ReplanMilestone
 
     /** Records the change, and moves tasks, reminder and notifications to the new date. */
     private void applyMove(UUID id, Move move) {
-        changes.keep(id, move, currentActor.get().person(), clock.instant());
+        changes.store(id, move, currentActor.get().person(), clock.instant());
         plannedDates.reschedule(id, move.phase(), move.to());
         notices.withdraw(NotifyDelay.EVENT, id, Map.of("milestone", move.phase().milestone()));
     }

@@ -12,7 +12,7 @@ import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.None;
 import org.hito.command.ReasonAndDateRequest;
-import org.hito.initiative.HoldOver;
+import org.hito.initiative.InitiativeHoldExpired;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeResumed;
@@ -93,7 +93,7 @@ public class ResumeInitiative implements InputCommand<Initiative, ReasonAndDateR
 
     @EventListener
     @Transactional(propagation = Propagation.MANDATORY)
-    public void on(HoldOver event) {
+    public void on(InitiativeHoldExpired event) {
         endHold(event.initiative());
     }
 

@@ -18,7 +18,7 @@ import org.hito.finance.contribution.ContributionList;
 import org.hito.initiative.FirmsOfCluster;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.TeamAccess;
-import org.hito.initiative.YearTold;
+import org.hito.initiative.InitiativeYears;
 import org.hito.organisation.register.ActorRegister;
 import org.hito.organisation.register.FormerNames;
 import org.hito.platform.PageLimit;
@@ -39,7 +39,7 @@ class InitiativeDependencyLoader {
     private final Projects projects;
     private final ProjectList projectList;
     private final RoundList rounds;
-    private final YearTold year;
+    private final InitiativeYears year;
     private final TeamAccess team;
 
     InitiativeDependencyLoader(
@@ -51,7 +51,7 @@ class InitiativeDependencyLoader {
             Projects projects,
             ProjectList projectList,
             RoundList rounds,
-            YearTold year,
+            InitiativeYears year,
             TeamAccess team) {
         this.bodies = bodies;
         this.firms = firms;

@@ -15,7 +15,7 @@ import org.hito.finance.totals.BudgetLineTotal;
 import org.hito.initiative.InitiativeList;
 import org.hito.initiative.MilestonePlan.Move;
 import org.hito.initiative.Phase;
-import org.hito.initiative.SettledThings;
+import org.hito.initiative.ClosureOutcomes;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.year.RunningYear;
 import org.hito.organisation.register.FirmSize;
@@ -39,14 +39,14 @@ class ReportRows {
     private final MilestoneSlippage milestoneSlippage;
     private final ItemTitles titles;
     private final CommunityCalendar calendar;
-    private final SettledThings settled;
+    private final ClosureOutcomes settled;
 
     ReportRows(
             ReportText text,
             MilestoneSlippage milestoneSlippage,
             ItemTitles titles,
             CommunityCalendar calendar,
-            SettledThings settled) {
+            ClosureOutcomes settled) {
         this.text = text;
         this.milestoneSlippage = milestoneSlippage;
         this.titles = titles;
@@ -189,7 +189,7 @@ class ReportRows {
     }
 
     private List<Object> project(Timeline.Line line, ProjectSummary project) {
-        String settlement = line.initiative().status().open() ? null : settled.told(project.initiative(), project.id());
+        String settlement = line.initiative().status().open() ? null : settled.recordedOutcomeText(project.initiative(), project.id());
         return row(
                 project.name(),
                 text.get("ProjectStage." + project.stage()),

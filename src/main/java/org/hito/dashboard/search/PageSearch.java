@@ -108,7 +108,7 @@ class PageSearch {
         }
         SearchTerms rest =
                 new SearchTerms(terms.missingIn(named.stream().map(this::name).collect(Collectors.joining(" "))));
-        return readers(list.called(rest.stems(), INITIATIVES)).flatMap(reader -> {
+        return readers(list.search(rest.stems(), INITIATIVES)).flatMap(reader -> {
             Initiative initiative = reader.initiative();
             return named.stream()
                     .filter(it -> terms.matches(name(it) + " " + initiative.name())

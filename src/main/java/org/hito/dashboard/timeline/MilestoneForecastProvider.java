@@ -11,7 +11,7 @@ import java.util.UUID;
 import org.hito.council.upcoming.NextSessions;
 import org.hito.council.upcoming.NextSessions.Next;
 import org.hito.council.round.RoundList;
-import org.hito.initiative.ExpectedDay;
+import org.hito.initiative.ExpectedMilestoneDate;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeList;
 import org.hito.initiative.InitiativeList.Row;
@@ -21,7 +21,7 @@ import org.springframework.stereotype.Component;
 
 /** Provides the timeline's forecast date to the page on which an initiative's plan is changed. */
 @Component
-class MilestoneForecastProvider implements ExpectedDay {
+class MilestoneForecastProvider implements ExpectedMilestoneDate {
 
     private final InitiativeList list;
     private final InboxTasks tasks;

@@ -2,13 +2,13 @@ package org.hito.dashboard.web;
 
 import java.util.List;
 import org.hito.dashboard.InitiativeOverview;
-import org.hito.initiative.BesideOverview;
-import org.hito.initiative.EndTold;
+import org.hito.initiative.OverviewFollowUps;
+import org.hito.initiative.ClosureSummaries;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.initiative.InitiativeStatus;
-import org.hito.initiative.PlanInSight;
+import org.hito.initiative.MilestonePlanHistory;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Ids;
 import org.hito.platform.web.Moments;
@@ -26,10 +26,10 @@ class InitiativePage {
     private final InitiativeFrames frames;
     private final InitiativeOverview initiativeOverview;
     private final TeamAccess team;
-    private final PlanInSight plan;
+    private final MilestonePlanHistory plan;
     private final Moments moments;
-    private final ObjectProvider<BesideOverview> beside;
-    private final ObjectProvider<EndTold> ends;
+    private final ObjectProvider<OverviewFollowUps> beside;
+    private final ObjectProvider<ClosureSummaries> ends;
     private final InitiativeStatusSection status;
 
     InitiativePage(
@@ -37,10 +37,10 @@ class InitiativePage {
             InitiativeFrames frames,
             InitiativeOverview initiativeOverview,
             TeamAccess team,
-            PlanInSight plan,
+            MilestonePlanHistory plan,
             Moments moments,
-            ObjectProvider<BesideOverview> beside,
-            ObjectProvider<EndTold> ends,
+            ObjectProvider<OverviewFollowUps> beside,
+            ObjectProvider<ClosureSummaries> ends,
             InitiativeStatusSection status) {
         this.access = access;
         this.frames = frames;
@@ -60,10 +60,10 @@ class InitiativePage {
         model.addAttribute("phases", frames.line(initiative));
         model.addAttribute("glance", initiativeOverview.of(initiative));
         status.addTo(model, initiative);
-        model.addAttribute("records", team.records(initiative));
+        model.addAttribute("records", team.mayRecord(initiative));
         model.addAttribute("maySpend", team.memberPermission(initiative).isGranted());
         model.addAttribute("today", moments.today());
-        List<PlanInSight.Dates> dates = plan.of(initiative);
+        List<MilestonePlanHistory.Dates> dates = plan.of(initiative);
         model.addAttribute("dates", dates);
         model.addAttribute("replannable", dates.stream().anyMatch(it -> it.reached() == null));
         model.addAttribute("held", initiative.status() == InitiativeStatus.ON_HOLD);
@@ -74,14 +74,14 @@ class InitiativePage {
                 "end",
                 closed
                         ? ends.stream()
-                                .flatMap(it -> it.end(initiative).stream())
+                                .flatMap(it -> it.summaryOf(initiative).stream())
                                 .findFirst()
                                 .orElse(null)
                         : null);
         return "dashboard/initiative";
     }
 
-    private List<BesideOverview.Line> overviewLines(Initiative initiative) {
+    private List<OverviewFollowUps.Line> overviewLines(Initiative initiative) {
         return beside.orderedStream()
                 .flatMap(it -> it.beside(initiative).stream())
                 .toList();

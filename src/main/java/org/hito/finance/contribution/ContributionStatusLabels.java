@@ -2,7 +2,7 @@ package org.hito.finance.contribution;
 
 import java.math.BigDecimal;
 import java.util.UUID;
-import org.hito.initiative.SettledThings;
+import org.hito.initiative.ClosureOutcomes;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -12,10 +12,10 @@ import org.springframework.stereotype.Component;
 @Component("contributionStatusLabels")
 public class ContributionStatusLabels {
 
-    private final SettledThings settled;
+    private final ClosureOutcomes settled;
     private final MessageSource messages;
 
-    ContributionStatusLabels(SettledThings settled, MessageSource messages) {
+    ContributionStatusLabels(ClosureOutcomes settled, MessageSource messages) {
         this.settled = settled;
         this.messages = messages;
     }
@@ -31,7 +31,7 @@ public class ContributionStatusLabels {
 
     /** Describes a contribution that was not fully received before its project or initiative ended. */
     public String undelivered(UUID initiative, UUID contribution, @Nullable UUID project, BigDecimal received) {
-        String after = settled.told(initiative, contribution);
+        String after = settled.recordedOutcomeText(initiative, contribution);
         if (after != null) {
             return after;
         }

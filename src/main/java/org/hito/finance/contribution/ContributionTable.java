@@ -143,7 +143,7 @@ class ContributionTable {
                 + (before == null ? "" : " AND (promised_at, id) < (:before, :beforeId)")
                 + " ORDER BY promised_at DESC, id DESC LIMIT :rows";
         // compute the status only for the rows of the page, unless it is filtered on
-        var query = access.bindAtWork(jdbc.sql(
+        var query = access.bindWithoutSeats(jdbc.sql(
                         filter.status() == null
                                 ? select() + " WHERE id IN (SELECT id FROM contribution it" + which
                                         + ") ORDER BY promised_at DESC, id DESC"

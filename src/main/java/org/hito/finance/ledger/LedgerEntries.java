@@ -168,7 +168,7 @@ public class LedgerEntries {
     }
 
     private StatementSpec bind(StatementSpec statement, @Nullable UUID initiative, LedgerFilter filter) {
-        return access.bindAtWork(statement)
+        return access.bindWithoutSeats(statement)
                 .param("initiative", initiative)
                 .param("year", filter.year())
                 .param("kind", Objects.toString(filter.kind(), null))

@@ -152,7 +152,7 @@ class ChargeTable {
     }
 
     private JdbcClient.StatementSpec bind(JdbcClient.StatementSpec statement, Filter filter) {
-        return (filter.seen() ? access.bindAtWork(statement) : statement)
+        return (filter.seen() ? access.bindWithoutSeats(statement) : statement)
                 .param("initiative", filter.initiative())
                 .param("firm", filter.firm())
                 .param("statuses", names(filter.statuses().stream()));

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.hito.initiative.Initiatives;
-import org.hito.initiative.SettledThings;
+import org.hito.initiative.ClosureOutcomes;
 import org.hito.initiative.TeamAccess;
 import org.hito.organisation.register.AboutOrganisation;
 import org.hito.organisation.register.Organisation;
@@ -27,7 +27,7 @@ import org.springframework.stereotype.Component;
 class ChargesOfFirm implements AboutOrganisation {
 
     private final ChargeTable table;
-    private final SettledThings settled;
+    private final ClosureOutcomes settled;
     private final Amounts amounts;
     private final Moments moments;
     private final MessageSource messages;
@@ -36,7 +36,7 @@ class ChargesOfFirm implements AboutOrganisation {
 
     ChargesOfFirm(
             ChargeTable table,
-            SettledThings settled,
+            ClosureOutcomes settled,
             Amounts amounts,
             Moments moments,
             MessageSource messages,
@@ -105,7 +105,7 @@ class ChargesOfFirm implements AboutOrganisation {
         }
         String owed =
                 text(words(it), amounts.of(it.left(), it.currency()), moments.day(it.day()), moments.day(it.payBy()));
-        String collector = it.writtenOff() ? null : settled.told(it.initiative(), it.id());
+        String collector = it.writtenOff() ? null : settled.recordedOutcomeText(it.initiative(), it.id());
         return new Line(
                 it.serviceName(),
                 collector == null ? owed : owed + ". " + collector,

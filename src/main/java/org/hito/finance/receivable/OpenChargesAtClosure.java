@@ -2,10 +2,10 @@ package org.hito.finance.receivable;
 
 import java.util.List;
 import java.util.UUID;
-import org.hito.initiative.InitiativeEndedInOrder;
-import org.hito.initiative.OpenAtEnd;
-import org.hito.initiative.Settled;
-import org.hito.initiative.SettledThings;
+import org.hito.initiative.InitiativeWoundUp;
+import org.hito.initiative.OpenItemsAtClosure;
+import org.hito.initiative.ClosureOutcome;
+import org.hito.initiative.ClosureOutcomes;
 import org.hito.platform.web.Amounts;
 import org.springframework.context.MessageSource;
 import org.springframework.context.event.EventListener;
@@ -16,18 +16,18 @@ import org.springframework.transaction.annotation.Transactional;
 
 /** Lists the charges still open when an initiative closes. Each is either handed over for collection or written off. */
 @Component
-class OpenChargesAtClosure implements OpenAtEnd {
+class OpenChargesAtClosure implements OpenItemsAtClosure {
 
     private final ChargeList charges;
     private final WriteOffCharge writeOff;
-    private final SettledThings settled;
+    private final ClosureOutcomes settled;
     private final Amounts amounts;
     private final MessageSource messages;
 
     OpenChargesAtClosure(
             ChargeList charges,
             WriteOffCharge writeOff,
-            SettledThings settled,
+            ClosureOutcomes settled,
             Amounts amounts,
             MessageSource messages) {
         this.charges = charges;
@@ -39,11 +39,11 @@ class OpenChargesAtClosure implements OpenAtEnd {
 
     /** A line for each currency. */
     @Override
-    public List<Open> openItems(UUID initiative) {
+    public List<OpenItem> openItems(UUID initiative) {
         List<Charge> open = charges.open(initiative);
         return charges.of(initiative).stream()
                 .filter(it -> it.due().signum() > 0)
-                .map(it -> new Open(
+                .map(it -> new OpenItem(
                         open.stream()
                                 .filter(charge -> charge.currency().equals(it.currency()))
                                 .map(Charge::id)
@@ -55,11 +55,11 @@ class OpenChargesAtClosure implements OpenAtEnd {
     /** Writes off the charges that nobody will collect. The rest remain due to their new collector. */
     @EventListener
     @Transactional(propagation = Propagation.MANDATORY)
-    public void on(InitiativeEndedInOrder event) {
+    public void on(InitiativeWoundUp event) {
         for (Charge it : charges.open(event.initiative())) {
-            Settled how = settled.found(event.initiative(), it.id());
-            if (how != null && how.fate() == Settled.Fate.ENDED) {
-                writeOff.writeOff(it, String.valueOf(settled.told(event.initiative(), it.id())));
+            ClosureOutcome how = settled.recordedOutcome(event.initiative(), it.id());
+            if (how != null && how.fate() == ClosureOutcome.Fate.ENDED) {
+                writeOff.writeOff(it, String.valueOf(settled.recordedOutcomeText(event.initiative(), it.id())));
             }
         }
     }

@@ -77,7 +77,7 @@ public class IssuedStatements {
     /** The funder's statements that the current user may read, newest first. */
     public PageOf<IssuedStatement> page(UUID funder, @Nullable String after, int limit) {
         Cursor cursor = Cursor.parse(after, 1);
-        List<IssuedStatement> rows = access.bindAtWork(jdbc.sql(
+        List<IssuedStatement> rows = access.bindWithoutSeats(jdbc.sql(
                         READABLE + "AND organisation = :funder AND number < :before ORDER BY number DESC LIMIT :rows"))
                 .param("funder", funder)
                 .param("before", cursor == null ? Long.MAX_VALUE : cursor.number(0))
@@ -89,7 +89,7 @@ public class IssuedStatements {
 
     /** Also finds an annulled statement. */
     public IssuedStatement readable(UUID id) {
-        return access.bindAtWork(jdbc.sql(READABLE + "AND id = :id"))
+        return access.bindWithoutSeats(jdbc.sql(READABLE + "AND id = :id"))
                 .param("id", id)
                 .query(ROW)
                 .optional()

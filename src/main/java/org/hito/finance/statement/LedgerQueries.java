@@ -37,7 +37,7 @@ public class LedgerQueries {
                 "(SELECT %s FROM initiative_view i WHERE i.id = it.initiative)".formatted(InitiativeAccess.SEEN)
                         + (scope.initiative() == null ? "" : " AND initiative = :initiative")
                         + (scope.chosen().isEmpty() ? "" : " AND id = ANY (:chosen)");
-        return access.bindAtWork(select(funder, condition, limit))
+        return access.bindWithoutSeats(select(funder, condition, limit))
                 .param("initiative", scope.initiative())
                 .param("chosen", scope.chosen().toArray(UUID[]::new))
                 .query(Rows.of(Pledge.class))

@@ -44,7 +44,7 @@ public class StatementDifferences {
         if (issued.isEmpty()) {
             return List.of();
         }
-        List<UUID> readable = access.bindAtWork(
+        List<UUID> readable = access.bindWithoutSeats(
                         jdbc.sql("SELECT id FROM initiative_view i WHERE id = ANY (:ids) AND " + InitiativeAccess.SEEN))
                 .param(
                         "ids",

@@ -3,9 +3,9 @@ package org.hito.firms.commitment;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.hito.initiative.BesideOverview;
+import org.hito.initiative.OverviewFollowUps;
 import org.hito.initiative.Initiative;
-import org.hito.initiative.OpenAtEnd;
+import org.hito.initiative.OpenItemsAtClosure;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;
@@ -14,7 +14,7 @@ import org.springframework.stereotype.Component;
 /** Lists the commitments whose outcome is unknown, on the overview and when an initiative closes. */
 @Component
 @Order(2)
-class OpenCommitmentsSummary implements BesideOverview, OpenAtEnd {
+class OpenCommitmentsSummary implements OverviewFollowUps, OpenItemsAtClosure {
 
     private final Commitments commitments;
     private final MessageSource messages;
@@ -38,7 +38,7 @@ class OpenCommitmentsSummary implements BesideOverview, OpenAtEnd {
 
     /** One line for running commitments and one for expired ones without a result. Each names the organisations. */
     @Override
-    public List<Open> openItems(UUID initiative) {
+    public List<OpenItem> openItems(UUID initiative) {
         List<CommitmentWithResult> all = commitments.of(initiative);
         return Stream.of(CommitmentStatus.RUNNING, CommitmentStatus.TO_TELL)
                 .map(standing ->
@@ -48,11 +48,11 @@ class OpenCommitmentsSummary implements BesideOverview, OpenAtEnd {
                 .toList();
     }
 
-    private Open open(List<CommitmentWithResult> alike) {
-        return Open.of(
+    private OpenItem open(List<CommitmentWithResult> alike) {
+        return OpenItem.of(
                 alike.stream().map(CommitmentWithResult::id).toList(),
                 text("commitment.open." + alike.get(0).standing(), alike.size()) + ": "
-                        + Open.list(alike.stream()
+                        + OpenItem.list(alike.stream()
                                 .map(it ->
                                         it.by().name() + ", " + it.commitment().description())));
     }

@@ -7,7 +7,7 @@ import org.hito.firms.event.FirmEvents;
 import org.hito.firms.event.GuestAnswer;
 import org.hito.firms.question.FirmQuestionSender;
 import org.hito.firms.question.FirmQuestionKind;
-import org.hito.initiative.OpenAtEnd;
+import org.hito.initiative.OpenItemsAtClosure;
 import org.hito.platform.web.Moments;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -17,7 +17,7 @@ import org.springframework.stereotype.Component;
 /** Lists the open events that must be settled when an initiative closes. */
 @Component
 @Order(2)
-class OpenFirmEventsAtClosure implements OpenAtEnd {
+class OpenFirmEventsAtClosure implements OpenItemsAtClosure {
 
     private final FirmEvents firmEvents;
     private final FirmQuestionSender ask;
@@ -32,10 +32,10 @@ class OpenFirmEventsAtClosure implements OpenAtEnd {
     }
 
     @Override
-    public List<Open> openItems(UUID initiative) {
+    public List<OpenItem> openItems(UUID initiative) {
         return firmEvents.of(initiative).stream()
                 .filter(FirmEvent::open)
-                .map(it -> Open.of(List.of(it.id()), open(it)))
+                .map(it -> OpenItem.of(List.of(it.id()), open(it)))
                 .toList();
     }
 

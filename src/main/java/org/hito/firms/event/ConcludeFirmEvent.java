@@ -7,8 +7,8 @@ import java.util.stream.Collectors;
 import org.hito.firms.question.FirmQuestions;
 import org.hito.form.FieldError;
 import org.hito.initiative.InitiativeClosed;
-import org.hito.initiative.Settled;
-import org.hito.initiative.SettledThings;
+import org.hito.initiative.ClosureOutcome;
+import org.hito.initiative.ClosureOutcomes;
 import org.hito.workflow.engine.Processes;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.Ordered;
@@ -26,7 +26,7 @@ public class ConcludeFirmEvent {
     private final FirmQuestions questions;
     private final GuestNotifier tell;
     private final List<FirmEventProof> proofs;
-    private final SettledThings settled;
+    private final ClosureOutcomes settled;
     private final FirmEventTexts words;
     private final FirmEventAuditWriter auditLog;
     private final Processes processes;
@@ -37,7 +37,7 @@ public class ConcludeFirmEvent {
             FirmQuestions questions,
             GuestNotifier tell,
             List<FirmEventProof> proofs,
-            SettledThings settled,
+            ClosureOutcomes settled,
             FirmEventTexts words,
             FirmEventAuditWriter auditLog,
             Processes processes) {
@@ -89,8 +89,8 @@ public class ConcludeFirmEvent {
     public void on(InitiativeClosed event) {
         for (FirmEvent it : table.of(event.initiative())) {
             processes.tell(FirmEventModel.ENDED, FirmEventModel.ID, it.id().toString(), Map.of());
-            Settled how = settled.of(event.initiative(), it.id());
-            if (it.open() && (how == null || how.fate() != Settled.Fate.HANDED_OVER)) {
+            ClosureOutcome how = settled.of(event.initiative(), it.id());
+            if (it.open() && (how == null || how.fate() != ClosureOutcome.Fate.HANDED_OVER)) {
                 // an event with check-ins or sales did take place
                 execute(it.id(), !proof(it.id()).isEmpty(), words.text("encounter.ended-with-initiative"));
             }

@@ -3,7 +3,7 @@ package org.hito.firms.network;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.hito.initiative.OpenAtEnd;
+import org.hito.initiative.OpenItemsAtClosure;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;
@@ -12,7 +12,7 @@ import org.springframework.stereotype.Component;
 /** Lists the active networks that must be settled when an initiative closes. */
 @Component
 @Order(2)
-class OpenNetworksAtClosure implements OpenAtEnd {
+class OpenNetworksAtClosure implements OpenItemsAtClosure {
 
     private final FirmNetworks networks;
     private final MessageSource messages;
@@ -23,9 +23,9 @@ class OpenNetworksAtClosure implements OpenAtEnd {
     }
 
     @Override
-    public List<Open> openItems(UUID initiative) {
+    public List<OpenItem> openItems(UUID initiative) {
         return active(initiative)
-                .map(it -> Open.of(List.of(it.id()), text("firm-network.open", it.name())))
+                .map(it -> OpenItem.of(List.of(it.id()), text("firm-network.open", it.name())))
                 .toList();
     }
 

@@ -5,11 +5,11 @@ import java.util.UUID;
 import org.hito.firms.need.Need;
 import org.hito.firms.need.NeedStatus;
 import org.hito.firms.need.Needs;
-import org.hito.initiative.BesideOverview;
+import org.hito.initiative.OverviewFollowUps;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeAccess.Sight;
-import org.hito.initiative.OpenAtEnd;
+import org.hito.initiative.OpenItemsAtClosure;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;
@@ -21,7 +21,7 @@ import org.springframework.stereotype.Component;
  */
 @Component
 @Order(1)
-class OpenNeedsSummary implements BesideOverview, OpenAtEnd {
+class OpenNeedsSummary implements OverviewFollowUps, OpenItemsAtClosure {
 
     private final Needs needs;
     private final InitiativeAccess access;
@@ -49,14 +49,14 @@ class OpenNeedsSummary implements BesideOverview, OpenAtEnd {
     }
 
     @Override
-    public List<Open> openItems(UUID initiative) {
+    public List<OpenItem> openItems(UUID initiative) {
         List<Need> open = open(initiative);
         return open.isEmpty()
                 ? List.of()
-                : List.of(Open.of(
+                : List.of(OpenItem.of(
                         open.stream().map(Need::id).toList(),
                         text("business.needs.title") + ": "
-                                + Open.list(open.stream().map(Need::what))));
+                                + OpenItem.list(open.stream().map(Need::what))));
     }
 
     private List<Need> open(UUID initiative) {

@@ -24,11 +24,11 @@ public class UploadDocument {
 
     private final Initiatives initiatives;
     private final InitiativeAccess access;
-    private final ObjectProvider<UploadRight> rights;
+    private final ObjectProvider<UploadGrant> rights;
     private final DocumentStore store;
 
     UploadDocument(
-            Initiatives initiatives, InitiativeAccess access, ObjectProvider<UploadRight> rights, DocumentStore store) {
+            Initiatives initiatives, InitiativeAccess access, ObjectProvider<UploadGrant> rights, DocumentStore store) {
         this.initiatives = initiatives;
         this.access = access;
         this.rights = rights;

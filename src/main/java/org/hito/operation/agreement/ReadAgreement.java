@@ -10,7 +10,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.command.Commands;
 import org.hito.identity.People;
-import org.hito.initiative.BesideOverview;
+import org.hito.initiative.OverviewFollowUps;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeStatus;
@@ -28,7 +28,7 @@ import org.springframework.stereotype.Component;
  */
 @Component
 @Order(2)
-public class ReadAgreement implements BesideOverview {
+public class ReadAgreement implements OverviewFollowUps {
 
     private static final int NAMED = 3;
 

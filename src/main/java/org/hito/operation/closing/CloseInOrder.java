@@ -9,11 +9,11 @@ import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
 import org.hito.council.round.RoundsOfInitiative;
 import org.hito.initiative.InitiativeClosed;
-import org.hito.initiative.InitiativeEndedInOrder;
+import org.hito.initiative.InitiativeWoundUp;
 import org.hito.initiative.InitiativeWithdrawn;
 import org.hito.initiative.Initiatives;
-import org.hito.initiative.Settled;
-import org.hito.initiative.SettledThings;
+import org.hito.initiative.ClosureOutcome;
+import org.hito.initiative.ClosureOutcomes;
 import org.hito.operation.year.WorkYear;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
@@ -28,7 +28,7 @@ import org.springframework.transaction.annotation.Transactional;
 public class CloseInOrder {
 
     private final WorkYear work;
-    private final SettledThings settled;
+    private final ClosureOutcomes settled;
     private final RoundsOfInitiative rounds;
     private final Initiatives initiatives;
     private final AuditLog auditLog;
@@ -37,7 +37,7 @@ public class CloseInOrder {
 
     CloseInOrder(
             WorkYear work,
-            SettledThings settled,
+            ClosureOutcomes settled,
             RoundsOfInitiative rounds,
             Initiatives initiatives,
             AuditLog auditLog,
@@ -57,7 +57,7 @@ public class CloseInOrder {
      *
      * @param money whether it concerns money received and not spent
      */
-    public record Decided(List<UUID> things, boolean money, Settled how) {}
+    public record Decided(List<UUID> things, boolean money, ClosureOutcome how) {}
 
     /** @param farewell what the initiative leaves behind */
     @Transactional(propagation = Propagation.MANDATORY)
@@ -73,7 +73,7 @@ public class CloseInOrder {
         auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "operation.closed-in-order")
                 .with("farewell", farewell)
                 .with("closedAt", now.toString()));
-        events.publishEvent(new InitiativeEndedInOrder(initiative));
+        events.publishEvent(new InitiativeWoundUp(initiative));
         events.publishEvent(new InitiativeClosed(initiative));
         events.publishEvent(new InitiativeWithdrawn(initiative));
     }

@@ -1,7 +1,7 @@
 package org.hito.operation.closing;
 
 import java.util.Optional;
-import org.hito.initiative.EndTold;
+import org.hito.initiative.ClosureSummaries;
 import org.hito.initiative.Initiative;
 import org.hito.operation.year.Years;
 import org.hito.platform.CommunityCalendar;
@@ -10,7 +10,7 @@ import org.springframework.stereotype.Component;
 
 /** Provides the director's closing statement. The initiative's last year shows the outcome of each open item. */
 @Component
-class HowItEnded implements EndTold {
+class HowItEnded implements ClosureSummaries {
 
     private final FormEntries entries;
     private final Years years;
@@ -23,10 +23,10 @@ class HowItEnded implements EndTold {
     }
 
     @Override
-    public Optional<Told> end(Initiative initiative) {
+    public Optional<ClosureSummary> end(Initiative initiative) {
         return entries.newest(initiative.id(), "close-in-order").flatMap(it -> years.of(initiative.id()).stream()
                 .findFirst()
-                .map(last -> new Told(
+                .map(last -> new ClosureSummary(
                         calendar.dayOf(it.at()),
                         it.data().path("farewell").asString(""),
                         "/initiatives/" + initiative.id() + "/years/" + last.number())));

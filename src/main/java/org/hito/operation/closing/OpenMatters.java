@@ -10,8 +10,8 @@ import org.hito.finance.contribution.Balances;
 import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.Contributions;
 import org.hito.finance.contribution.FundedProjectLookup;
-import org.hito.initiative.OpenAtEnd;
-import org.hito.initiative.OpenAtEnd.Open;
+import org.hito.initiative.OpenItemsAtClosure;
+import org.hito.initiative.OpenItemsAtClosure.OpenItem;
 import org.hito.platform.PageLimit;
 import org.hito.platform.web.Amounts;
 import org.hito.project.register.Project;
@@ -29,7 +29,7 @@ public class OpenMatters {
     private final Contributions contributions;
     private final FundedProjectLookup funded;
     private final ConditionList conditions;
-    private final ObjectProvider<OpenAtEnd> others;
+    private final ObjectProvider<OpenItemsAtClosure> others;
     private final Amounts amounts;
     private final MessageSource messages;
     private final Balances balances;
@@ -39,7 +39,7 @@ public class OpenMatters {
             Contributions contributions,
             FundedProjectLookup funded,
             ConditionList conditions,
-            ObjectProvider<OpenAtEnd> others,
+            ObjectProvider<OpenItemsAtClosure> others,
             Amounts amounts,
             MessageSource messages,
             Balances balances) {
@@ -54,38 +54,38 @@ public class OpenMatters {
     }
 
     /** The money received and not spent, one line per contributor, in the current user's language. */
-    public List<Open> money(UUID initiative) {
+    public List<OpenItem> money(UUID initiative) {
         List<Contribution> all = contributions.of(initiative);
         Balances.Sheet sheet = balances.of(all);
         return all.stream()
                 .filter(it -> it.cash() && sheet.of(it).left().signum() > 0)
-                .map(it -> Open.of(
+                .map(it -> OpenItem.of(
                         List.of(it.id()), say("money", amount(it, sheet.of(it).left()), it.contributor())))
                 .toList();
     }
 
     /** All other open items. The initiative's documents are always one of them. */
-    public List<Open> of(UUID initiative) {
-        List<Open> open = new ArrayList<>();
+    public List<OpenItem> of(UUID initiative) {
+        List<OpenItem> open = new ArrayList<>();
         for (Project it : projects.all(projects.running(initiative))) {
-            open.add(Open.of(List.of(it.id()), say("project", it.name())));
+            open.add(OpenItem.of(List.of(it.id()), say("project", it.name())));
         }
         open.addAll(promised(initiative));
         conditions
                 .page(new ConditionList.Filter(initiative, null, true), null, PageLimit.MAX)
                 .items()
-                .forEach(it -> open.add(Open.of(List.of(it.id()), say("condition", it.text()))));
-        others.orderedStream().forEach(it -> open.addAll(it.openAtEnd(initiative)));
-        open.add(new Open(List.of(), say("papers")));
+                .forEach(it -> open.add(OpenItem.of(List.of(it.id()), say("condition", it.text()))));
+        others.orderedStream().forEach(it -> open.addAll(it.openItems(initiative)));
+        open.add(new OpenItem(List.of(), say("papers")));
         return open;
     }
 
-    private List<Open> promised(UUID initiative) {
+    private List<OpenItem> promised(UUID initiative) {
         List<Contribution> all = contributions.of(initiative);
         Map<UUID, String> names = funded.of(initiative);
         return all.stream()
                 .filter(it -> it.open() && it.outstanding().signum() > 0)
-                .map(it -> Open.of(
+                .map(it -> OpenItem.of(
                         List.of(it.id()),
                         say(
                                 it.project() == null ? "commitment" : "commitment.project",

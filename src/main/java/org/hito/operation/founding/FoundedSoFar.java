@@ -9,7 +9,7 @@ import org.hito.council.body.AddSeat;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.BodyKind;
 import org.hito.council.body.Seat;
-import org.hito.initiative.DesignedThings;
+import org.hito.initiative.UnfoundedStructures;
 import org.hito.initiative.FirmsOfCluster;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
@@ -20,7 +20,7 @@ import org.springframework.stereotype.Component;
 
 /** Determines how much of an initiative's design exists. It reads the actual records, regardless of how they were created. */
 @Component
-public class FoundedSoFar implements DesignedThings {
+public class FoundedSoFar implements UnfoundedStructures {
 
     private final Initiatives initiatives;
     private final Bodies bodies;

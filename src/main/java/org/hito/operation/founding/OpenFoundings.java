@@ -7,12 +7,12 @@ import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
-import org.hito.initiative.DirectionKind;
-import org.hito.initiative.DirectionPassed;
+import org.hito.initiative.DirectorChangeKind;
+import org.hito.initiative.DirectorChanged;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeClosed;
 import org.hito.initiative.InitiativeFormalised;
-import org.hito.initiative.InitiativePlacedAnew;
+import org.hito.initiative.InitiativeImportCorrected;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Phase;
 import org.hito.workflow.engine.Processes;
@@ -92,8 +92,8 @@ public class OpenFoundings {
 
     /** An acting director needs no appointment. */
     @EventListener
-    public void on(DirectionPassed event) {
-        if (event.kind() == DirectionKind.SUCCESSOR) {
+    public void on(DirectorChanged event) {
+        if (event.kind() == DirectorChangeKind.SUCCESSOR) {
             foundings.of(event.initiative(), Founded.DIRECTION).ifPresent(this::again);
         }
     }
@@ -109,7 +109,7 @@ public class OpenFoundings {
 
     /** Drops the open foundings if the corrected initiative has no approved design yet. */
     @EventListener
-    public void on(InitiativePlacedAnew event) {
+    public void on(InitiativeImportCorrected event) {
         UUID id = event.initiative();
         if (!initiatives.get(id).milestone(Phase.STRUCTURING).status().approved()) {
             foundings

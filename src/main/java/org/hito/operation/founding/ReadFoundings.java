@@ -9,7 +9,7 @@ import org.hito.command.Commands;
 import org.hito.council.body.Seat;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.initiative.BesideOverview;
+import org.hito.initiative.OverviewFollowUps;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.platform.PageLimit;
@@ -25,7 +25,7 @@ import org.springframework.stereotype.Component;
 /** Shows how much of an initiative's design is founded to anyone who sees it, and the next steps to its team. */
 @Component
 @Order(1)
-public class ReadFoundings implements BesideOverview {
+public class ReadFoundings implements OverviewFollowUps {
 
     private static final Map<Founded, String> TASKS = Map.of(
             Founded.ADVISERS, "name-advisers", Founded.DIRECTION, "appoint-director", Founded.GROUPS, "propose-groups");

@@ -5,7 +5,7 @@ import java.util.UUID;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.initiative.InitiativeAccess;
-import org.hito.initiative.OpenAtEnd;
+import org.hito.initiative.OpenItemsAtClosure;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.past.Past;
 import org.springframework.context.MessageSource;
@@ -16,7 +16,7 @@ import org.springframework.stereotype.Component;
 /** Reads an initiative's representations, for anyone who sees it: its team, the members of its bodies and auditors. */
 @Component
 @Order(3)
-public class ReadRepresentations implements OpenAtEnd, SubjectLoader<Representation> {
+public class ReadRepresentations implements OpenItemsAtClosure, SubjectLoader<Representation> {
 
     private final InitiativeAccess access;
     private final TeamAccess team;
@@ -75,10 +75,10 @@ public class ReadRepresentations implements OpenAtEnd, SubjectLoader<Representat
     }
 
     @Override
-    public List<Open> openAtEnd(UUID initiative) {
+    public List<OpenItem> openAtEnd(UUID initiative) {
         return representations.of(initiative).stream()
                 .filter(it -> it.outcome() == RepresentationOutcome.UNDER_WAY)
-                .map(it -> Open.of(List.of(it.id()), text("representation.title") + ": " + it.topic()))
+                .map(it -> OpenItem.of(List.of(it.id()), text("representation.title") + ": " + it.topic()))
                 .toList();
     }
 

@@ -1,12 +1,12 @@
 package org.hito.operation.year;
 
 import java.util.UUID;
-import org.hito.initiative.EndDecided;
+import org.hito.initiative.PendingClosures;
 import org.springframework.stereotype.Component;
 
 /** Reports a pending closure when the council has rejected an initiative's annual report. */
 @Component
-class EndDecidedOnReport implements EndDecided {
+class EndDecidedOnReport implements PendingClosures {
 
     private final Years years;
 

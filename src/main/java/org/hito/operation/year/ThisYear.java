@@ -2,13 +2,13 @@ package org.hito.operation.year;
 
 import java.util.List;
 import java.util.UUID;
-import org.hito.initiative.YearTold;
+import org.hito.initiative.InitiativeYears;
 import org.hito.operation.plan.YearActions;
 import org.springframework.stereotype.Component;
 
 /** Gives other modules the years of an initiative and the open actions of the current one. */
 @Component
-class ThisYear implements YearTold {
+class ThisYear implements InitiativeYears {
 
     private final Years years;
     private final YearActions actions;
@@ -19,9 +19,9 @@ class ThisYear implements YearTold {
     }
 
     @Override
-    public List<Led> all(UUID initiative) {
+    public List<YearProcess> all(UUID initiative) {
         return years.of(initiative).stream()
-                .map(it -> new Led(it.number(), YearModel.ID, it.id()))
+                .map(it -> new YearProcess(it.number(), YearModel.ID, it.id()))
                 .toList();
     }
 

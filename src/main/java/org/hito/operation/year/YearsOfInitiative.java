@@ -7,7 +7,7 @@ import java.util.UUID;
 import org.hito.audit.AuditLog;
 import org.hito.initiative.InitiativeHeld;
 import org.hito.initiative.InitiativeOperating;
-import org.hito.initiative.InitiativePlacedAnew;
+import org.hito.initiative.InitiativeImportCorrected;
 import org.hito.initiative.InitiativeResumed;
 import org.hito.initiative.InitiativeWithdrawn;
 import org.hito.workflow.engine.Processes;
@@ -77,7 +77,7 @@ class YearsOfInitiative {
     /** Ends the year, because the corrected initiative is not operating yet. */
     @EventListener
     @Transactional(propagation = Propagation.MANDATORY)
-    public void on(InitiativePlacedAnew event) {
+    public void on(InitiativeImportCorrected event) {
         end(event.initiative());
     }
 

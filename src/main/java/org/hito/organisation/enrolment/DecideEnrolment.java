@@ -76,7 +76,7 @@ public class DecideEnrolment {
         if (!enrolment.open()) {
             throw new StateMoved("problem.enrolment-over");
         }
-        initiatives.mustBeAtWork(enrolment.initiative());
+        initiatives.requireActive(enrolment.initiative());
         return enrolment;
     }
 

@@ -34,7 +34,7 @@ public class DeclareIdentity {
     @Transactional(propagation = Propagation.MANDATORY)
     public void execute(UUID id, UUID primary, String fit) {
         Enrolment enrolment = table.lock(id);
-        initiatives.mustBeAtWork(enrolment.initiative());
+        initiatives.requireActive(enrolment.initiative());
         table.identified(id, primary, fit);
         var before = table.identity(enrolment.organisation()).orElse(null);
         table.identity(enrolment.organisation(), primary, currentActor.person(), clock.instant());

@@ -62,7 +62,7 @@ public class KeepFirm implements InputCommand<Enrolment, ReasonRequest, None> {
         Initiative initiative = initiatives.get(enrolment.initiative());
         return initiative.directing().equals(currentActor.person())
                 ? initiative.status().work()
-                : Permission.granted().unless(true, () -> access.notYourPart(initiative.id(), TeamRole.DIRECTOR));
+                : Permission.granted().unless(true, () -> access.missingRoleError(initiative.id(), TeamRole.DIRECTOR));
     }
 
     @Override

@@ -11,8 +11,8 @@ import java.util.UUID;
 import org.hito.finance.contribution.Contributions;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.initiative.Directions;
-import org.hito.initiative.Directions.Direction;
+import org.hito.initiative.DirectorChanges;
+import org.hito.initiative.DirectorChanges.DirectorChange;
 import org.hito.initiative.Initiatives;
 import org.hito.project.assessment.Assessment;
 import org.hito.project.assessment.Assessments;
@@ -48,7 +48,7 @@ public class ReadProject {
     private final GateDecisions decisions;
     private final Contributions contributions;
     private final Initiatives initiatives;
-    private final Directions directions;
+    private final DirectorChanges directorChanges;
     private final FormEntries entries;
     private final People people;
     private final MakersOfProject makers;
@@ -66,7 +66,7 @@ public class ReadProject {
             GateDecisions decisions,
             Contributions contributions,
             Initiatives initiatives,
-            Directions directions,
+            DirectorChanges directorChanges,
             FormEntries entries,
             People people,
             MakersOfProject makers,
@@ -82,7 +82,7 @@ public class ReadProject {
         this.decisions = decisions;
         this.contributions = contributions;
         this.initiatives = initiatives;
-        this.directions = directions;
+        this.directorChanges = directorChanges;
         this.entries = entries;
         this.people = people;
         this.makers = makers;
@@ -124,7 +124,7 @@ public class ReadProject {
         List<GateDecision> decided = decisions.of(project.id());
         WorkingGroup group = groups.find(project.workingGroup()).orElse(null);
         Map<UUID, Map<Making, Instant>> made = makers.of(project);
-        List<Direction> standIns = directions.standIns(List.of(project.initiative()));
+        List<DirectorChange> standIns = directorChanges.actingDirectorTerms(List.of(project.initiative()));
         Map<UUID, PersonView> known = people.all(named(project, director, decided, standIns, group));
         return new ProjectView(
                 project.id(),
@@ -191,7 +191,7 @@ public class ReadProject {
             Project project,
             UUID director,
             List<GateDecision> decided,
-            List<Direction> standIns,
+            List<DirectorChange> standIns,
             @Nullable WorkingGroup group) {
         Set<UUID> named = new HashSet<>(List.of(director, project.proposer()));
         decided.stream().map(GateDecision::decidedBy).filter(Objects::nonNull).forEach(named::add);
@@ -207,7 +207,7 @@ public class ReadProject {
             Project project,
             Map<UUID, PersonView> known,
             Map<UUID, Map<Making, Instant>> made,
-            List<Direction> standIns) {
+            List<DirectorChange> standIns) {
         List<Making> before = it.decidedBy() == null
                 ? List.of()
                 : made.getOrDefault(it.decidedBy(), Map.of()).entrySet().stream()
@@ -229,8 +229,8 @@ public class ReadProject {
     }
 
     /** Returns the decider's name, with the director's name if the decider was the acting director. */
-    private String who(UUID by, Instant at, Project project, Map<UUID, PersonView> known, List<Direction> standIns) {
-        return Directions.actedFor(standIns, project.initiative(), by, at)
+    private String who(UUID by, Instant at, Project project, Map<UUID, PersonView> known, List<DirectorChange> standIns) {
+        return DirectorChanges.actedFor(standIns, project.initiative(), by, at)
                 .map(director -> words.text("initiative.acted-for", name(known, by), name(known, director)))
                 .orElse(name(known, by));
     }

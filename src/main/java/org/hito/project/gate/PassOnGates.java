@@ -4,7 +4,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.audit.AuditLog;
 import org.hito.identity.community.SettingChanged;
-import org.hito.initiative.DirectionPassed;
+import org.hito.initiative.DirectorChanged;
 import org.hito.project.register.GateDeciders;
 import org.hito.project.register.GateDeciders.Decider;
 import org.hito.project.register.Project;
@@ -40,7 +40,7 @@ public class PassOnGates {
     /** The new or the previous director may be the author of a waiting project. */
     @EventListener
     @Transactional(propagation = Propagation.MANDATORY)
-    public void on(DirectionPassed event) {
+    public void on(DirectorChanged event) {
         waiting().filter(it -> event.initiative().equals(it.initiative())).forEach(this::passOn);
     }
 

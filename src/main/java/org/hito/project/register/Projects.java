@@ -141,7 +141,7 @@ public class Projects implements ProjectNames {
     public Project locked(UUID id) {
         repository.lock(id).orElseThrow(() -> new NotFound("problem.project-not-found"));
         Project project = get(id);
-        initiatives.mustBeAtWork(project.initiative());
+        initiatives.requireActive(project.initiative());
         return project;
     }
 

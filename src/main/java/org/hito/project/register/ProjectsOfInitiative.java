@@ -7,8 +7,8 @@ import org.hito.audit.AuditLog;
 import org.hito.initiative.InitiativeClosed;
 import org.hito.initiative.InitiativeHeld;
 import org.hito.initiative.InitiativeResumed;
-import org.hito.initiative.Settled;
-import org.hito.initiative.SettledThings;
+import org.hito.initiative.ClosureOutcome;
+import org.hito.initiative.ClosureOutcomes;
 import org.hito.workflow.engine.Processes;
 import org.hito.workflow.task.InboxTasks;
 import org.springframework.context.event.EventListener;
@@ -23,12 +23,12 @@ class ProjectsOfInitiative {
     private final Projects projects;
     private final Processes processes;
     private final InboxTasks tasks;
-    private final SettledThings settled;
+    private final ClosureOutcomes settled;
     private final AuditLog auditLog;
     private final Clock clock;
 
     ProjectsOfInitiative(
-            Projects projects, Processes processes, InboxTasks tasks, SettledThings settled, AuditLog auditLog, Clock clock) {
+            Projects projects, Processes processes, InboxTasks tasks, ClosureOutcomes settled, AuditLog auditLog, Clock clock) {
         this.projects = projects;
         this.processes = processes;
         this.tasks = tasks;
@@ -60,9 +60,9 @@ class ProjectsOfInitiative {
                 it.kill(clock.instant());
                 return it;
             });
-            Settled how = settled.of(event.initiative(), id);
+            ClosureOutcome how = settled.of(event.initiative(), id);
             auditLog.record(
-                    how != null && how.fate() == Settled.Fate.HANDED_OVER
+                    how != null && how.fate() == ClosureOutcome.Fate.HANDED_OVER
                             ? ProjectTrail.moved(project, "project.handed-over").with("keeper", how.keeper())
                             : ProjectTrail.moved(project, "project.ended-with-initiative"));
             processes.tell("initiative.withdrawn", ProjectModels.GATING, id.toString(), Map.of());

@@ -11,7 +11,7 @@ import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeClosed;
-import org.hito.initiative.InitiativeEndedInOrder;
+import org.hito.initiative.InitiativeWoundUp;
 import org.hito.initiative.InitiativeWithdrawn;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamRole;
@@ -95,7 +95,7 @@ public class WithdrawPage implements ButtonCommand<PageVersion, PageVersion> {
 
     @EventListener
     @Transactional(propagation = Propagation.MANDATORY)
-    public void on(InitiativeEndedInOrder event) {
+    public void on(InitiativeWoundUp event) {
         table.published(event.initiative()).ifPresent(it -> table.end(it.id(), clock.instant()));
     }
 

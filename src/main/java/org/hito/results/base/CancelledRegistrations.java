@@ -34,7 +34,7 @@ class CancelledRegistrations implements AboutOrganisation {
         if (nit == null) {
             return List.of();
         }
-        return access.bindAtWork(jdbc.sql(
+        return access.bindWithoutSeats(jdbc.sql(
                         """
                         SELECT it.as_of FROM results_extract it WHERE it.cancelled @> ARRAY[:nit::bigint]
                         AND it.id = (SELECT n.id FROM results_extract n WHERE n.initiative = it.initiative AND NOT n.withdrawn

@@ -2,7 +2,7 @@ package org.hito.results.indicator;
 
 import java.util.List;
 import java.util.UUID;
-import org.hito.initiative.DirectionPassed;
+import org.hito.initiative.DirectorChanged;
 import org.hito.initiative.Successors;
 import org.hito.initiative.TeamChanged;
 import org.hito.initiative.TeamRole;
@@ -35,7 +35,7 @@ class IndicatorHandover {
     }
 
     @EventListener
-    public void on(DirectionPassed passed) {
+    public void on(DirectorChanged passed) {
         reassign(passed.initiative(), passed.to());
     }
 

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.initiative.LastDays;
+import org.hito.initiative.InitiativeEndDates;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.ReadOnce;
 import org.hito.results.indicator.Baseline;
@@ -37,19 +37,19 @@ public class ReadIndicators {
     private final Indicators indicators;
     private final Measurements measurements;
     private final Decisions decisions;
-    private final LastDays lastDays;
+    private final InitiativeEndDates initiativeEndDates;
     private final CommunityCalendar calendar;
 
     ReadIndicators(
             Indicators indicators,
             Measurements measurements,
             Decisions decisions,
-            LastDays lastDays,
+            InitiativeEndDates initiativeEndDates,
             CommunityCalendar calendar) {
         this.indicators = indicators;
         this.measurements = measurements;
         this.decisions = decisions;
-        this.lastDays = lastDays;
+        this.initiativeEndDates = initiativeEndDates;
         this.calendar = calendar;
     }
 
@@ -64,7 +64,7 @@ public class ReadIndicators {
         }
         Map<UUID, List<Measurement>> measured = measurements.ofInitiative(initiative);
         Decisions.Table table = decisions.latest(DECISION);
-        LocalDate ended = lastDays.of(initiative);
+        LocalDate ended = initiativeEndDates.of(initiative);
         return all.stream()
                 .map(it -> read(it, measured.getOrDefault(it.id(), List.of()), table, ended))
                 .toList();
@@ -104,7 +104,7 @@ public class ReadIndicators {
     Map<UUID, ReadIndicator> latestById(Collection<UUID> ids) {
         List<Indicator> all = indicators.withIds(ids);
         Map<UUID, LocalDate> ended =
-                lastDays.ofClosed(all.stream().map(Indicator::initiative).collect(Collectors.toSet()));
+                initiativeEndDates.ofClosed(all.stream().map(Indicator::initiative).collect(Collectors.toSet()));
         return readLatest(all, ended)
                 .collect(Collectors.toMap(it -> it.indicator().id(), it -> it));
     }
@@ -128,7 +128,7 @@ public class ReadIndicators {
                 indicator,
                 measurements.of(indicator.id()),
                 decisions.latest(DECISION),
-                lastDays.of(indicator.initiative()));
+                initiativeEndDates.of(indicator.initiative()));
     }
 
     /** @param ended the date as of which it is rated, or null for today */

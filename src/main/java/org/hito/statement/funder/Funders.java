@@ -37,7 +37,7 @@ public class Funders {
     /** The funders of the initiatives that the current user works in or audits, by name. */
     public PageOf<Named> page(@Nullable UUID initiative, @Nullable String after) {
         Cursor cursor = Cursor.parse(after, 1);
-        List<Named> rows = access.bindAtWork(
+        List<Named> rows = access.bindWithoutSeats(
                         jdbc.sql(
                                 """
                         SELECT o.id, o.name FROM organisation_view o
@@ -63,7 +63,7 @@ public class Funders {
 
     /** Whether the current user is in a team or audits, and so may know of an organisation that has given nothing. */
     boolean listedForUser() {
-        return access.bindAtWork(jdbc.sql("SELECT " + InitiativeAccess.SEES_ANY))
+        return access.bindWithoutSeats(jdbc.sql("SELECT " + InitiativeAccess.SEES_ANY))
                 .query(Boolean.class)
                 .single();
     }

@@ -50,7 +50,7 @@ class StatementSources {
 
     /** File names can be confidential, so only the team and auditors get them. Withdrawn files are left out. */
     List<Evidence> documents(Stream<String> ids) {
-        return access.bindAtWork(jdbc.sql(
+        return access.bindWithoutSeats(jdbc.sql(
                         """
                         SELECT id, name, sha256 FROM document_view d
                         WHERE id = ANY (:ids) AND (SELECT %s FROM initiative_view i WHERE i.id = d.initiative)

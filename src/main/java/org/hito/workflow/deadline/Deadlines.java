@@ -117,7 +117,7 @@ public class Deadlines {
 
     private Stream<DeadlineSource> ownedByUser() {
         boolean inNoTeam =
-                team.fewOf(people.current().id()).filter(List::isEmpty).isPresent();
+                team.membershipsIfFew(people.current().id()).filter(List::isEmpty).isPresent();
         return inNoTeam ? owned().filter(DeadlineSource::ownedOutsideTeams) : owned();
     }
 
@@ -126,7 +126,7 @@ public class Deadlines {
      * would not improve it. So subqueries hide the values, unless the user is in so many teams that the plan matters more.
      */
     private String withCachedPlan(String sql) {
-        if (team.fewOf(people.current().id()).isEmpty()) {
+        if (team.membershipsIfFew(people.current().id()).isEmpty()) {
             return sql;
         }
         return sql.replace(":person", "(SELECT :person)")

@@ -199,7 +199,7 @@ class WorkerReports {
         UUID initiative = permitted(table.find(id)).initiative();
         if (initiative != null) {
             locks.lock(initiative);
-            initiatives.mustBeAtWork(initiative);
+            initiatives.requireActive(initiative);
         }
         return permitted(table.lock(id));
     }

@@ -101,7 +101,7 @@ class Audience {
     }
 
     Answers of(UUID person) {
-        Optional<List<Team.Member>> few = team.fewOf(person);
+        Optional<List<Team.Member>> few = team.membershipsIfFew(person);
         Stream<String> inTeams =
                 few.stream().flatMap(List::stream).map(it -> key(it.role().modelName(), it.initiative()));
         Stream<String> inBodies = seats.obtain().stream()

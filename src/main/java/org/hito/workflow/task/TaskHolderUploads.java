@@ -1,12 +1,12 @@
 package org.hito.workflow.task;
 
 import java.util.UUID;
-import org.hito.initiative.document.UploadRight;
+import org.hito.initiative.document.UploadGrant;
 import org.springframework.stereotype.Component;
 
 /** Lets a user who has a task in an initiative upload files to it. */
 @Component
-class TaskHolderUploads implements UploadRight {
+class TaskHolderUploads implements UploadGrant {
 
     private final MyTasks myTasks;
 

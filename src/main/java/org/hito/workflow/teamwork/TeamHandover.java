@@ -10,7 +10,7 @@ import org.hito.audit.AuditLog;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
-import org.hito.initiative.DirectionPassed;
+import org.hito.initiative.DirectorChanged;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Successors;
 import org.hito.initiative.Team;
@@ -84,7 +84,7 @@ class TeamHandover {
     }
 
     @EventListener
-    public void on(DirectionPassed passed) {
+    public void on(DirectorChanged passed) {
         reassignTodos(passed.initiative(), passed.to());
     }
 

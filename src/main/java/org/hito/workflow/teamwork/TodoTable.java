@@ -65,7 +65,7 @@ class TodoTable {
 
     /** Only those that the current user may read. */
     List<Todo> openAbout(UUID organisation) {
-        return access.bindAtWork(
+        return access.bindWithoutSeats(
                         jdbc.sql(ALL + "WHERE t.organisation = :id AND NOT t.done AND i.status <> 'CLOSED' AND "
                                 + InitiativeAccess.SEEN + " ORDER BY t.due, t.id"))
                 .param("id", organisation)

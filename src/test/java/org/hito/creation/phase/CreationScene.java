@@ -111,7 +111,7 @@ public class CreationScene {
             return it;
         });
         if (!council.equals(before)) {
-            auditLog.record(InitiativeBodies.told(
+            auditLog.record(InitiativeBodies.withBodies(
                     AuditEntry.of(AuditStream.initiative(initiative), "council.body-named")
                             .with("body", council.toString())
                             .with("name", "Consejo Promotor")

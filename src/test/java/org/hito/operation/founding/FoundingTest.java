@@ -21,7 +21,7 @@ import org.hito.creation.phase.HoldInitiative;
 import org.hito.creation.phase.ResumeInitiative;
 import org.hito.form.FormInvalid;
 import org.hito.identity.PeopleRegister;
-import org.hito.initiative.PassDirection;
+import org.hito.initiative.DirectorHandover;
 import org.hito.initiative.Phase;
 import org.hito.organisation.register.ActorKind;
 import org.hito.platform.StateMoved;
@@ -63,7 +63,7 @@ class FoundingTest {
     EarlierDesigns earlier;
 
     @Autowired
-    PassDirection direction;
+    DirectorHandover direction;
 
     @Autowired
     Commands commands;
@@ -137,7 +137,7 @@ class FoundingTest {
         scene.as(
                 stage.director(),
                 () -> scene.inTransaction(() -> {
-                    direction.succeed(stage.initiative(), successor, "Cambia de trabajo");
+                    direction.nameSuccessor(stage.initiative(), successor, "Cambia de trabajo");
                     return successor;
                 }));
         Stage next = new Stage(successor, stage.initiative(), stage.client());

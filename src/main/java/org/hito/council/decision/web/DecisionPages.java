@@ -76,7 +76,7 @@ class DecisionPages {
             Model model) {
         DecisionFilter filter = asked.filter();
         InitiativeChoice choice = initiatives.seen("", filter.initiative(), called);
-        Optional<String> chosen = choice.withTheOnly("/decisions");
+        Optional<String> chosen = choice.urlOfSingleMatch("/decisions");
         if (chosen.isPresent()) {
             return "redirect:" + chosen.get();
         }

@@ -3,7 +3,7 @@ package org.hito.creation.direction.web;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
-import org.hito.initiative.DirectionKind;
+import org.hito.initiative.DirectorChangeKind;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +27,7 @@ public record DirectionJson(
 
     /** @param ended when an acting director's term ended; null while it lasts, and for a successor */
     public record NamedJson(
-            DirectionKind kind,
+            DirectorChangeKind kind,
             PersonJson person,
             PersonJson insteadOf,
             Instant since,

@@ -12,8 +12,8 @@ import org.hito.creation.direction.web.DirectionJson.NamedJson;
 import org.hito.creation.direction.web.DirectionJson.PersonJson;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.initiative.Directions;
-import org.hito.initiative.Directions.Direction;
+import org.hito.initiative.DirectorChanges;
+import org.hito.initiative.DirectorChanges.DirectorChange;
 import org.hito.initiative.Initiative;
 import org.springframework.stereotype.Component;
 
@@ -21,12 +21,12 @@ import org.springframework.stereotype.Component;
 @Component
 class DirectionViews implements ApiView<DirectedInitiative, DirectionJson> {
 
-    private final Directions directions;
+    private final DirectorChanges directorChanges;
     private final People people;
     private final Commands commands;
 
-    DirectionViews(Directions directions, People people, Commands commands) {
-        this.directions = directions;
+    DirectionViews(DirectorChanges directorChanges, People people, Commands commands) {
+        this.directorChanges = directorChanges;
         this.people = people;
         this.commands = commands;
     }
@@ -34,7 +34,7 @@ class DirectionViews implements ApiView<DirectedInitiative, DirectionJson> {
     @Override
     public DirectionJson view(DirectedInitiative subject) {
         Initiative initiative = subject.initiative();
-        List<Direction> named = directions.of(initiative.id());
+        List<DirectorChange> named = directorChanges.of(initiative.id());
         Set<UUID> ids = new HashSet<>(initiative.directors());
         named.forEach(it -> ids.addAll(List.of(it.person(), it.insteadOf())));
         Map<UUID, PersonView> names = people.all(ids);

@@ -15,14 +15,14 @@ import org.hito.creation.phase.ReplanMilestone;
 import org.hito.creation.phase.ReplanMilestoneRequest;
 import org.hito.form.FormInvalid;
 import org.hito.initiative.DelaySplit;
-import org.hito.initiative.ExpectedDay;
+import org.hito.initiative.ExpectedMilestoneDate;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.MilestonePlan;
 import org.hito.initiative.Phase;
-import org.hito.initiative.PlanInSight;
+import org.hito.initiative.MilestonePlanHistory;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
 import org.hito.platform.InvalidData;
@@ -48,8 +48,8 @@ class PlanPages {
 
     private final InitiativeAccess access;
     private final InitiativeFrames frames;
-    private final PlanInSight plan;
-    private final ExpectedDay expected;
+    private final MilestonePlanHistory plan;
+    private final ExpectedMilestoneDate expected;
     private final CommunityCalendar calendar;
     private final WorkingDays days;
     private final Commands commands;
@@ -58,8 +58,8 @@ class PlanPages {
     PlanPages(
             InitiativeAccess access,
             InitiativeFrames frames,
-            PlanInSight plan,
-            ExpectedDay expected,
+            MilestonePlanHistory plan,
+            ExpectedMilestoneDate expected,
             CommunityCalendar calendar,
             WorkingDays days,
             Commands commands,

@@ -13,7 +13,7 @@ import org.hito.finance.contribution.InKind;
 import org.hito.finance.contribution.PledgeChange;
 import org.hito.finance.contribution.Valuation;
 import org.hito.finance.ledger.Movement;
-import org.hito.initiative.Settled;
+import org.hito.initiative.ClosureOutcome;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,8 +68,8 @@ public record ContributionJson(
         @Nullable LocalDate firstDue,
         boolean annulled,
         List<String> evidence,
-        @Nullable Settled settled,
-        @Nullable Settled leftOver,
+        @Nullable ClosureOutcome settled,
+        @Nullable ClosureOutcome leftOver,
         @Nullable List<MovementJson> movements,
         @Nullable List<PledgeChangeJson> changes,
         @Nullable List<String> may) {
@@ -126,8 +126,8 @@ public record ContributionJson(
             @Nullable String projectName,
             Balances.Balance balance,
             LocalDate today,
-            @Nullable Settled settled,
-            @Nullable Settled leftOver,
+            @Nullable ClosureOutcome settled,
+            @Nullable ClosureOutcome leftOver,
             @Nullable List<MovementJson> movements,
             @Nullable List<PledgeChangeJson> changes,
             @Nullable List<String> may) {

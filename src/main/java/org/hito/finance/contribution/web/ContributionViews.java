@@ -21,8 +21,8 @@ import org.hito.finance.ledger.Movement;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.initiative.Initiatives;
-import org.hito.initiative.Settled;
-import org.hito.initiative.SettledThings;
+import org.hito.initiative.ClosureOutcome;
+import org.hito.initiative.ClosureOutcomes;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +38,7 @@ public class ContributionViews implements ApiView<Contribution, ContributionJson
     private final Contributions contributions;
     private final Initiatives initiatives;
     private final FundedProjectLookup projects;
-    private final SettledThings settled;
+    private final ClosureOutcomes settled;
     private final People people;
     private final CommunityCalendar calendar;
     private final Commands commands;
@@ -50,7 +50,7 @@ public class ContributionViews implements ApiView<Contribution, ContributionJson
             Contributions contributions,
             Initiatives initiatives,
             FundedProjectLookup projects,
-            SettledThings settled,
+            ClosureOutcomes settled,
             People people,
             CommunityCalendar calendar,
             Commands commands,
@@ -117,11 +117,11 @@ public class ContributionViews implements ApiView<Contribution, ContributionJson
                 .toList();
     }
 
-    private @Nullable Settled settled(Contribution it) {
-        return settled.found(it.initiative(), it.id());
+    private @Nullable ClosureOutcome settled(Contribution it) {
+        return settled.recordedOutcome(it.initiative(), it.id());
     }
 
-    private @Nullable Settled leftOver(Contribution it) {
+    private @Nullable ClosureOutcome leftOver(Contribution it) {
         return settled.money(it.initiative(), it.id());
     }
 

@@ -14,7 +14,7 @@ import org.hito.finance.receivable.ChargeStatus;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeFrames;
-import org.hito.initiative.SettledThings;
+import org.hito.initiative.ClosureOutcomes;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Ids;
 import org.hito.platform.list.Column;
@@ -38,7 +38,7 @@ class ChargePages {
     private final ChargeViews views;
     private final InitiativeAccess access;
     private final Documents documents;
-    private final SettledThings settled;
+    private final ClosureOutcomes settled;
     private final InitiativeFrames frames;
     private final TeamAccess team;
     private final Lists lists;
@@ -48,7 +48,7 @@ class ChargePages {
             ChargeViews views,
             InitiativeAccess access,
             Documents documents,
-            SettledThings settled,
+            ClosureOutcomes settled,
             InitiativeFrames frames,
             TeamAccess team,
             Lists lists) {
@@ -76,7 +76,7 @@ class ChargePages {
         ListView<Charge> page = list.preset("status", ChargeStatus.OVERDUE.name())
                 .empty("coins", "charge.empty.title", "charge.empty.text")
                 .addTo(model);
-        settled.readAhead(page.items().stream().map(Charge::initiative).toList());
+        settled.preload(page.items().stream().map(Charge::initiative).toList());
         model.addAttribute("sums", charges.sums(filter));
         return "finance/charges";
     }

@@ -71,7 +71,7 @@ class FundingPages {
                                 .toList()
                         : List.of());
         model.addAttribute("services", services.of(initiative.id()));
-        model.addAttribute("recorded", team.records(initiative));
+        model.addAttribute("recorded", team.mayRecord(initiative));
         ContributionColumns.list(lists, all).addTo(model);
         return "finance/funding";
     }

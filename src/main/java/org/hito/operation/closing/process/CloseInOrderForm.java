@@ -1,7 +1,7 @@
 package org.hito.operation.closing.process;
 
 import java.util.List;
-import org.hito.initiative.Settled;
+import org.hito.initiative.ClosureOutcome;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,5 +12,5 @@ import org.jspecify.annotations.Nullable;
  */
 public record CloseInOrderForm(@Nullable List<Row> money, List<Row> matters, String farewell, @Nullable Boolean sure) {
 
-    record Row(@Nullable String matter, Settled.Fate fate, @Nullable String keeper) {}
+    record Row(@Nullable String matter, ClosureOutcome.Fate fate, @Nullable String keeper) {}
 }

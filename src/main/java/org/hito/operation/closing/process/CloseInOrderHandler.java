@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.command.Irreversible;
-import org.hito.initiative.OpenAtEnd.Open;
-import org.hito.initiative.Settled;
+import org.hito.initiative.OpenItemsAtClosure.OpenItem;
+import org.hito.initiative.ClosureOutcome;
 import org.hito.operation.closing.CloseInOrder;
 import org.hito.operation.closing.CloseInOrder.Decided;
 import org.hito.operation.closing.OpenMatters;
@@ -37,13 +37,13 @@ class CloseInOrderHandler implements FormHandler<CloseInOrderForm> {
     @Override
     public FormPrefill prefill(TaskFacts task) {
         ObjectNode data = json.createObjectNode();
-        List<Open> money = matters.money(task.initiativeId());
+        List<OpenItem> money = matters.money(task.initiativeId());
         rows(data, "money", money);
         rows(data, "matters", matters.of(task.initiativeId()));
         return money.isEmpty() ? new FormPrefill(data, Map.of(), Map.of("money", "=true")) : FormPrefill.of(data);
     }
 
-    private static void rows(ObjectNode data, String list, List<Open> open) {
+    private static void rows(ObjectNode data, String list, List<OpenItem> open) {
         ArrayNode rows = data.putArray(list);
         open.forEach(it -> rows.addObject().put("matter", it.line()));
     }
@@ -58,15 +58,15 @@ class CloseInOrderHandler implements FormHandler<CloseInOrderForm> {
     }
 
     /** Matches rows to open items by their text, because items may have changed since the form was loaded. */
-    private static void decide(List<Open> open, boolean money, List<Row> rows, List<Decided> decided) {
+    private static void decide(List<OpenItem> open, boolean money, List<Row> rows, List<Decided> decided) {
         List<Row> left = new ArrayList<>(rows);
-        for (Open it : open) {
+        for (OpenItem it : open) {
             left.stream()
                     .filter(row -> it.line().equals(row.matter()))
                     .findFirst()
                     .ifPresent(row -> {
                         left.remove(row);
-                        decided.add(new Decided(it.things(), money, new Settled(row.fate(), row.keeper())));
+                        decided.add(new Decided(it.things(), money, new ClosureOutcome(row.fate(), row.keeper())));
                     });
         }
     }

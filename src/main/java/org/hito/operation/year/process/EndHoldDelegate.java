@@ -3,7 +3,7 @@ package org.hito.operation.year.process;
 import java.util.UUID;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.delegate.JavaDelegate;
-import org.hito.initiative.HoldOver;
+import org.hito.initiative.InitiativeHoldExpired;
 import org.hito.operation.year.Years;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
@@ -23,6 +23,6 @@ class EndHoldDelegate implements JavaDelegate {
     @Override
     public void execute(DelegateExecution execution) {
         UUID year = UUID.fromString(execution.getProcessBusinessKey());
-        events.publishEvent(new HoldOver(years.get(year).initiative()));
+        events.publishEvent(new InitiativeHoldExpired(years.get(year).initiative()));
     }
 }

@@ -39,7 +39,7 @@ class OrganisationPages {
             Model model) {
         RegisterFilter filter = asked.filter();
         Organisations.Choices choices = organisations.choices(filter.initiative(), called);
-        Optional<String> chosen = choices.initiatives().withTheOnly("/actors");
+        Optional<String> chosen = choices.initiatives().urlOfSingleMatch("/actors");
         if (chosen.isPresent()) {
             return "redirect:" + chosen.get();
         }

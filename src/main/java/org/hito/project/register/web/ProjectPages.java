@@ -57,7 +57,7 @@ class ProjectPages {
             Model model) {
         InitiativeChoice homes =
                 list.homes(asked.filter().map(ProjectFilter::initiative).orElse(null), called);
-        Optional<String> chosen = homes.withTheOnly("/projects");
+        Optional<String> chosen = homes.urlOfSingleMatch("/projects");
         if (chosen.isPresent()) {
             return "redirect:" + chosen.get();
         }

@@ -65,7 +65,7 @@ class InboxPage {
             Model model) {
         InboxFilter filter = work.filter(type, initiative, due, scope);
         InitiativeChoice choice = choices.seen(" AND " + InitiativeAccess.SEES_ANY, initiative, called);
-        Optional<String> only = choice.withTheOnly("/inbox");
+        Optional<String> only = choice.urlOfSingleMatch("/inbox");
         if (only.isPresent()) {
             return "redirect:" + only.get();
         }
@@ -84,7 +84,7 @@ class InboxPage {
                         .findFirst()
                         .orElse(null));
         model.addAttribute(
-                "inTeam", team.fewOf(actor.person()).map(it -> !it.isEmpty()).orElse(true));
+                "inTeam", team.membershipsIfFew(actor.person()).map(it -> !it.isEmpty()).orElse(true));
         model.addAttribute("pending", work.page(filter, after, PageLimit.DEFAULT));
         model.addAttribute("notices", filtered ? List.of() : notices.mine(NOTICES));
         model.addAttribute("awaited", filtered ? List.of() : awaited.mine());

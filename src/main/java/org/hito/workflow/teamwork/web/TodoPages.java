@@ -74,7 +74,7 @@ class TodoPages {
                 "choice",
                 choices.of(
                         InitiativeAccess.SEEN + " AND NOT :audit AND i.status NOT IN ('ON_HOLD', 'CLOSED')",
-                        access::bindAtWork,
+                        access::bindWithoutSeats,
                         null,
                         called));
         list(todos.createdByMe(), true)

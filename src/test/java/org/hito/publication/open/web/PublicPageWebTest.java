@@ -11,7 +11,7 @@ import java.util.UUID;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.initiative.InitiativeClosed;
-import org.hito.initiative.InitiativeEndedInOrder;
+import org.hito.initiative.InitiativeWoundUp;
 import org.hito.platform.CanonicalJson;
 import org.hito.platform.Sha256;
 import org.hito.publication.network.CommunityShape;
@@ -163,7 +163,7 @@ class PublicPageWebTest {
                 .contains(stage.initiative().toString());
 
         community.inTransaction(() -> {
-            events.publishEvent(new InitiativeEndedInOrder(stage.initiative()));
+            events.publishEvent(new InitiativeWoundUp(stage.initiative()));
             events.publishEvent(new InitiativeClosed(stage.initiative()));
             return stage;
         });

@@ -6,4 +6,4 @@ import java.util.UUID;
  * Published in a transaction when an operating initiative's hold reaches its end date. The module that manages holds then
  * ends it.
  */
-public record HoldOver(UUID initiative) {}
+public record InitiativeHoldExpired(UUID initiative) {}

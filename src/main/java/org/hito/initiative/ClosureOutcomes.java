@@ -16,14 +16,14 @@ import org.springframework.stereotype.Component;
 
 /** Stores and describes the outcome of each item that was open when its initiative closed, for the item's pages and the API. */
 @Component("settled")
-public class SettledThings {
+public class ClosureOutcomes {
 
-    private record Row(UUID initiative, UUID thing, boolean money, Settled.Fate fate, String keeper) {}
+    private record Row(UUID initiative, UUID thing, boolean money, ClosureOutcome.Fate fate, String keeper) {}
 
-    private record Of(UUID initiative) {}
+    private record CacheKey(UUID initiative) {}
 
     /** @param things the items that were open at closure, keyed by id and by whether they concern money */
-    private record Told(UUID initiative, Map<String, Row> things) {}
+    private record InitiativeOutcomes(UUID initiative, Map<String, Row> things) {}
 
     private static final Rows<Row> ROW = Rows.of(Row.class);
 
@@ -31,14 +31,14 @@ public class SettledThings {
     private final JdbcClient jdbc;
     private final MessageSource messages;
 
-    SettledThings(Initiatives initiatives, JdbcClient jdbc, MessageSource messages) {
+    ClosureOutcomes(Initiatives initiatives, JdbcClient jdbc, MessageSource messages) {
         this.initiatives = initiatives;
         this.jdbc = jdbc;
         this.messages = messages;
     }
 
     /** @param money whether the outcome concerns money received and not spent, rather than what was still to come */
-    public void settle(UUID initiative, Collection<UUID> things, boolean money, Settled how) {
+    public void settle(UUID initiative, Collection<UUID> things, boolean money, ClosureOutcome how) {
         for (UUID thing : things) {
             jdbc.sql("INSERT INTO initiative_settled (thing, money, initiative, fate, keeper) VALUES (?, ?, ?, ?, ?)")
                     .params(List.of(
@@ -48,65 +48,65 @@ public class SettledThings {
     }
 
     /** The outcome of an open item, or null if its initiative is not closed. */
-    public @Nullable Settled of(UUID initiative, UUID thing) {
+    public @Nullable ClosureOutcome of(UUID initiative, UUID thing) {
         if (initiatives.status(initiative) != InitiativeStatus.CLOSED) {
             return null;
         }
-        Settled told = found(initiative, thing, false);
-        return told == null ? Settled.ENDED : told;
+        ClosureOutcome told = recordedOutcome(initiative, thing, false);
+        return told == null ? ClosureOutcome.ENDED : told;
     }
 
     /** The recorded outcome, or null if none was needed, as for an item that had ended earlier. */
-    public @Nullable Settled found(UUID initiative, UUID thing) {
-        return found(initiative, thing, false);
+    public @Nullable ClosureOutcome recordedOutcome(UUID initiative, UUID thing) {
+        return recordedOutcome(initiative, thing, false);
     }
 
     /** The recorded outcome of a contribution's remaining money, or null if there is none. */
-    public @Nullable Settled money(UUID initiative, UUID contribution) {
-        return found(initiative, contribution, true);
+    public @Nullable ClosureOutcome money(UUID initiative, UUID contribution) {
+        return recordedOutcome(initiative, contribution, true);
     }
 
     /** The same as {@link #of} in a sentence. */
     public @Nullable String said(UUID initiative, UUID thing) {
-        Settled how = of(initiative, thing);
+        ClosureOutcome how = of(initiative, thing);
         return how == null ? null : said("", how);
     }
 
-    /** The same as {@link #found} in a sentence. */
-    public @Nullable String told(UUID initiative, UUID thing) {
-        Settled how = found(initiative, thing);
+    /** The same as {@link #recordedOutcome} in a sentence. */
+    public @Nullable String recordedOutcomeText(UUID initiative, UUID thing) {
+        ClosureOutcome how = recordedOutcome(initiative, thing);
         return how == null ? null : said("", how);
     }
 
     /** The same as {@link #money} in a sentence. */
-    public @Nullable String moneySaid(UUID initiative, UUID contribution) {
-        Settled how = money(initiative, contribution);
+    public @Nullable String moneyOutcomeText(UUID initiative, UUID contribution) {
+        ClosureOutcome how = money(initiative, contribution);
         return how == null ? null : said("money.", how);
     }
 
-    private String said(String what, Settled how) {
+    private String said(String what, ClosureOutcome how) {
         String key = how.keeper() == null ? "initiative.settled" : "initiative.settled." + what + how.fate();
         return messages.getMessage(key, new Object[] {how.keeper()}, LocaleContextHolder.getLocale());
     }
 
-    private @Nullable Settled found(UUID initiative, UUID thing, boolean money) {
+    private @Nullable ClosureOutcome recordedOutcome(UUID initiative, UUID thing, boolean money) {
         Row row = rows(initiative).get(thing + "/" + money);
-        return row == null ? null : new Settled(row.fate(), row.keeper().isEmpty() ? null : row.keeper());
+        return row == null ? null : new ClosureOutcome(row.fate(), row.keeper().isEmpty() ? null : row.keeper());
     }
 
     /** Loads the outcomes of several initiatives in one query, for a page that lists their items. */
-    public void readAhead(Collection<UUID> several) {
-        ReadOnce.all(Set.copyOf(several), Of::new, Told::initiative, this::read);
+    public void preload(Collection<UUID> several) {
+        ReadOnce.all(Set.copyOf(several), CacheKey::new, InitiativeOutcomes::initiative, this::read);
     }
 
     private Map<String, Row> rows(UUID initiative) {
-        return ReadOnce.read(new Of(initiative), () -> read(List.of(initiative)).stream()
+        return ReadOnce.read(new CacheKey(initiative), () -> read(List.of(initiative)).stream()
                         .findFirst())
-                .map(Told::things)
+                .map(InitiativeOutcomes::things)
                 .orElse(Map.of());
     }
 
-    private List<Told> read(Collection<UUID> several) {
+    private List<InitiativeOutcomes> read(Collection<UUID> several) {
         Map<UUID, List<Row>> found = jdbc
                 .sql("SELECT initiative, thing, money, fate, keeper FROM initiative_settled WHERE initiative = ANY (?)")
                 .param(several.toArray(UUID[]::new))
@@ -115,7 +115,7 @@ public class SettledThings {
                 .stream()
                 .collect(Collectors.groupingBy(Row::initiative));
         return several.stream()
-                .map(id -> new Told(
+                .map(id -> new InitiativeOutcomes(
                         id,
                         found.getOrDefault(id, List.of()).stream()
                                 .collect(Collectors.toMap(it -> it.thing() + "/" + it.money(), it -> it))))

@@ -4,7 +4,7 @@ import java.time.LocalDate;
 import java.util.Optional;
 
 /** Forecasts the date of an initiative's next milestone, for comparison with the plan. Implemented by the forecasting module. */
-public interface ExpectedDay {
+public interface ExpectedMilestoneDate {
 
     /** The expected date of the current phase's milestone. Empty if no phase is running or there is no forecast. */
     Optional<LocalDate> of(Initiative initiative);

@@ -13,5 +13,5 @@ import org.jspecify.annotations.Nullable;
  * @param kind null if the director returns
  * @param until the acting director's last day, or null
  */
-public record DirectionPassed(
-        UUID initiative, UUID director, UUID from, UUID to, @Nullable DirectionKind kind, @Nullable LocalDate until) {}
+public record DirectorChanged(
+        UUID initiative, UUID director, UUID from, UUID to, @Nullable DirectorChangeKind kind, @Nullable LocalDate until) {}

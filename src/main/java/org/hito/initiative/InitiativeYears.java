@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.UUID;
 
 /** The operating years of an initiative and its open actions. Implemented by the module that runs those years. */
-public interface YearTold {
+public interface InitiativeYears {
 
     /** @param owner the display name of the responsible person */
     record OwnedAction(UUID id, String name, String owner) {}
@@ -14,10 +14,10 @@ public interface YearTold {
      *
      * @param key the key of its process instance
      */
-    record Led(int year, String process, UUID key) {}
+    record YearProcess(int year, String process, UUID key) {}
 
     /** All of the initiative's years, newest first. */
-    List<Led> all(UUID initiative);
+    List<YearProcess> all(UUID initiative);
 
     /** The current year's unfinished actions. */
     List<OwnedAction> toDo(UUID initiative);

@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  * A row of the initiative list as read from the database, with its sort key and without the directors' names. A row with an
  * invalid stored status is listed by name only and allows no action.
  */
-record ListedRow(InitiativeList.Row row, String sortName, @Nullable UUID standIn, @Nullable LocalDate standInUntil) {
+record InitiativeListRow(InitiativeList.Row row, String sortName, @Nullable UUID standIn, @Nullable LocalDate standInUntil) {
 
-    static ListedRow of(ResultSet row, LocalDate today) throws SQLException {
+    static InitiativeListRow of(ResultSet row, LocalDate today) throws SQLException {
         String phase = row.getString("phase");
         List<Milestone> milestones = milestones(row);
         Phase running = StoredWord.known(Phase.class, phase).orElse(null);
@@ -35,7 +35,7 @@ record ListedRow(InitiativeList.Row row, String sortName, @Nullable UUID standIn
             status = InitiativeStatus.CLOSED;
             running = null;
         }
-        return new ListedRow(
+        return new InitiativeListRow(
                 new InitiativeList.Row(
                         row.getObject("id", UUID.class),
                         row.getString("reference"),
@@ -89,7 +89,7 @@ record ListedRow(InitiativeList.Row row, String sortName, @Nullable UUID standIn
         return standIn == null ? Stream.of(row.director()) : Stream.of(row.director(), standIn);
     }
 
-    InitiativeList.Row ledBy(Map<UUID, PersonView> directors) {
+    InitiativeList.Row withDirectors(Map<UUID, PersonView> directors) {
         return new InitiativeList.Row(
                 row.id(),
                 row.reference(),
@@ -108,12 +108,12 @@ record ListedRow(InitiativeList.Row row, String sortName, @Nullable UUID standIn
                 row.firstPlanned());
     }
 
-    private InitiativeList.@Nullable Leader leader(Map<UUID, PersonView> directors) {
+    private InitiativeList.@Nullable DirectorNames leader(Map<UUID, PersonView> directors) {
         PersonView director = directors.get(row.director());
         PersonView deputy = standIn == null ? null : directors.get(standIn);
         return director == null
                 ? null
-                : new InitiativeList.Leader(
+                : new InitiativeList.DirectorNames(
                         director.displayName(), deputy == null ? null : deputy.displayName(), standInUntil);
     }
 }

@@ -8,11 +8,11 @@ import org.springframework.stereotype.Component;
 /** The setup step in which a director registers the first initiative, so that a council has something to meet about. */
 @Component
 @Order(30)
-class FirstInitiative implements SetupStep {
+class FirstInitiativeStep implements SetupStep {
 
     private final JdbcClient jdbc;
 
-    FirstInitiative(JdbcClient jdbc) {
+    FirstInitiativeStep(JdbcClient jdbc) {
         this.jdbc = jdbc;
     }
 

@@ -8,13 +8,13 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
 @DemoTest
-class WholeInitiativesTest {
+class InitiativeReaderTest {
 
     @Autowired
     InitiativeRepository repository;
 
     @Autowired
-    WholeInitiatives whole;
+    InitiativeReader whole;
 
     @Test
     void reads_what_the_repository_has_stored() {

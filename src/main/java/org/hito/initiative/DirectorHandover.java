@@ -21,21 +21,21 @@ import org.springframework.transaction.annotation.Transactional;
 /** Hands an initiative to a successor or an acting director, or back to its director. The caller checks the permission. */
 @Component
 @Transactional(propagation = Propagation.MANDATORY)
-public class PassDirection {
+public class DirectorHandover {
 
     private final Initiatives initiatives;
     private final Team team;
-    private final Directions directions;
+    private final DirectorChanges directorChanges;
     private final People people;
     private final CommunityCalendar calendar;
     private final ApplicationEventPublisher events;
     private final AuditLog auditLog;
     private final Clock clock;
 
-    PassDirection(
+    DirectorHandover(
             Initiatives initiatives,
             Team team,
-            Directions directions,
+            DirectorChanges directorChanges,
             People people,
             CommunityCalendar calendar,
             ApplicationEventPublisher events,
@@ -43,7 +43,7 @@ public class PassDirection {
             Clock clock) {
         this.initiatives = initiatives;
         this.team = team;
-        this.directions = directions;
+        this.directorChanges = directorChanges;
         this.people = people;
         this.calendar = calendar;
         this.events = events;
@@ -52,38 +52,38 @@ public class PassDirection {
     }
 
     /** Names an acting director, who replaces any current one. */
-    public void standIn(UUID id, UUID person, LocalDate until, String grounds) {
+    public void nameActingDirector(UUID id, UUID person, LocalDate until, String grounds) {
         Instant now = clock.instant();
-        DirectionPassed passed = initiatives.change(id, initiative -> {
+        DirectorChanged passed = initiatives.change(id, initiative -> {
             UUID before = initiative.directing();
             UUID director = initiative.director();
             endStandIn(initiative, now);
             initiative.standIn(person, until);
             team.change(id, director, TeamRole.DIRECTOR, TeamRole.DIRECTOR_AWAY, now);
             team.add(id, person, TeamRole.DIRECTOR, now);
-            directions.begin(id, DirectionKind.STAND_IN, person, director, now, until);
+            directorChanges.begin(id, DirectorChangeKind.STAND_IN, person, director, now, until);
             auditLog.record(entry(id, "initiative.stand-in-named", person, director)
                     .with("until", until.toString())
                     .with("grounds", grounds));
-            return new DirectionPassed(id, director, before, person, DirectionKind.STAND_IN, until);
+            return new DirectorChanged(id, director, before, person, DirectorChangeKind.STAND_IN, until);
         });
         events.publishEvent(passed);
     }
 
-    public void succeed(UUID id, UUID person, String grounds) {
+    public void nameSuccessor(UUID id, UUID person, String grounds) {
         Instant now = clock.instant();
-        DirectionPassed passed = initiatives.change(id, initiative -> {
+        DirectorChanged passed = initiatives.change(id, initiative -> {
             UUID before = initiative.directing();
             UUID director = initiative.director();
             endStandIn(initiative, now);
             initiative.succeededBy(person);
             team.change(id, director, TeamRole.DIRECTOR, null, now);
             team.add(id, person, TeamRole.DIRECTOR, now);
-            directions.begin(id, DirectionKind.SUCCESSOR, person, director, now, null);
+            directorChanges.begin(id, DirectorChangeKind.SUCCESSOR, person, director, now, null);
             auditLog.record(entry(id, "initiative.succeeded", person, director)
                     .with("directedBy", person.toString())
                     .with("grounds", grounds));
-            return new DirectionPassed(id, director, before, person, DirectionKind.SUCCESSOR, null);
+            return new DirectorChanged(id, director, before, person, DirectorChangeKind.SUCCESSOR, null);
         });
         events.publishEvent(passed);
     }
@@ -93,7 +93,7 @@ public class PassDirection {
      *
      * @param grounds the reason for ending it early, or null if it has expired
      */
-    public void back(UUID id, @Nullable String grounds) {
+    public void returnToDirector(UUID id, @Nullable String grounds) {
         Instant now = clock.instant();
         initiatives
                 .change(id, initiative -> Optional.ofNullable(initiative.standIn())
@@ -102,15 +102,15 @@ public class PassDirection {
                             auditLog.record(entry(id, "initiative.stand-in-over", standIn, initiative.director())
                                     .with("grounds", grounds));
                             UUID director = initiative.director();
-                            return new DirectionPassed(id, director, standIn, director, null, null);
+                            return new DirectorChanged(id, director, standIn, director, null, null);
                         }))
                 .ifPresent(events::publishEvent);
     }
 
     /** The initiatives whose acting director's last day has passed. */
     @Transactional(propagation = Propagation.SUPPORTS)
-    public List<UUID> over() {
-        return directions.over(calendar.today());
+    public List<UUID> withExpiredActingDirector() {
+        return directorChanges.withExpiredActingDirector(calendar.today());
     }
 
     private void endStandIn(Initiative initiative, Instant now) {
@@ -119,8 +119,8 @@ public class PassDirection {
             team.change(initiative.id(), standIn, TeamRole.DIRECTOR, null, now);
             // A director who left in the meantime does not come back.
             team.change(initiative.id(), initiative.director(), TeamRole.DIRECTOR_AWAY, TeamRole.DIRECTOR, now);
-            directions.end(initiative.id(), now);
-            initiative.directorIsBack();
+            directorChanges.end(initiative.id(), now);
+            initiative.endActingDirectorTerm();
         }
     }
 
@@ -130,7 +130,7 @@ public class PassDirection {
                 .with("insteadOf", director.toString())
                 .with("name", name(person))
                 .with("director", name(director));
-        return team.tell(entry, initiative);
+        return team.withTeam(entry, initiative);
     }
 
     private String name(UUID person) {

@@ -6,4 +6,4 @@ import java.util.UUID;
  * Published in the transaction that corrects the phase of an imported initiative, before its process continues in the right
  * phase. Listeners end automatically started work that does not belong to that phase.
  */
-public record InitiativePlacedAnew(UUID initiative) {}
+public record InitiativeImportCorrected(UUID initiative) {}

@@ -3,7 +3,7 @@ package org.hito.initiative;
 import java.util.List;
 
 /** Lets a module list follow-up work on the overview of an initiative. */
-public interface BesideOverview {
+public interface OverviewFollowUps {
 
     /** The title and the note are in the reader's language. */
     record Line(String title, String note, String path) {}

@@ -14,15 +14,15 @@ import org.springframework.stereotype.Component;
 
 /** Stores the history of initiatives' acting directors and successors: who replaced whom, and when. */
 @Component
-public class Directions {
+public class DirectorChanges {
 
     /**
      * @param until the planned last day of an acting director
      * @param ended when the replacement ended; null while it lasts, and for a successor
      */
-    public record Direction(
+    public record DirectorChange(
             UUID initiative,
-            DirectionKind kind,
+            DirectorChangeKind kind,
             UUID person,
             UUID insteadOf,
             Instant since,
@@ -30,23 +30,23 @@ public class Directions {
             @Nullable Instant ended) {
 
         boolean covers(UUID acting, Instant at) {
-            return kind == DirectionKind.STAND_IN
+            return kind == DirectorChangeKind.STAND_IN
                     && person.equals(acting)
                     && !at.isBefore(since)
                     && (ended == null || !at.isAfter(ended));
         }
     }
 
-    private static final Rows<Direction> ROW = Rows.of(Direction.class);
+    private static final Rows<DirectorChange> ROW = Rows.of(DirectorChange.class);
 
     private final JdbcClient jdbc;
 
-    Directions(JdbcClient jdbc) {
+    DirectorChanges(JdbcClient jdbc) {
         this.jdbc = jdbc;
     }
 
     /** Newest first. */
-    public List<Direction> of(UUID initiative) {
+    public List<DirectorChange> of(UUID initiative) {
         return jdbc.sql("SELECT * FROM initiative_direction WHERE initiative = ? ORDER BY since DESC")
                 .param(initiative)
                 .query(ROW)
@@ -54,7 +54,7 @@ public class Directions {
     }
 
     /** The terms of acting directors in these initiatives. Their actions in those terms count as done for the director. */
-    public List<Direction> standIns(Collection<UUID> initiatives) {
+    public List<DirectorChange> actingDirectorTerms(Collection<UUID> initiatives) {
         return initiatives.isEmpty()
                 ? List.of()
                 : jdbc.sql("SELECT * FROM initiative_direction WHERE initiative = ANY (?) AND kind = 'STAND_IN'")
@@ -64,24 +64,24 @@ public class Directions {
     }
 
     /** The director for whom the person was acting in the initiative at that moment, if any. */
-    public static Optional<UUID> actedFor(List<Direction> standIns, UUID initiative, UUID person, Instant at) {
+    public static Optional<UUID> actedFor(List<DirectorChange> standIns, UUID initiative, UUID person, Instant at) {
         return standIns.stream()
                 .filter(it -> it.initiative().equals(initiative) && it.covers(person, at))
-                .map(Direction::insteadOf)
+                .map(DirectorChange::insteadOf)
                 .findFirst();
     }
 
     /** The first director, who registered the initiative. */
     public UUID first(Initiative initiative) {
         return of(initiative.id()).stream()
-                .filter(it -> it.kind() == DirectionKind.SUCCESSOR)
+                .filter(it -> it.kind() == DirectorChangeKind.SUCCESSOR)
                 .reduce((later, earlier) -> earlier)
-                .map(Direction::insteadOf)
+                .map(DirectorChange::insteadOf)
                 .orElse(initiative.director());
     }
 
     /** The initiatives whose acting director's last day has passed. */
-    List<UUID> over(LocalDate today) {
+    List<UUID> withExpiredActingDirector(LocalDate today) {
         return jdbc.sql("SELECT id FROM initiative WHERE stand_in_until < ? ORDER BY id")
                 .param(today)
                 .query(UUID.class)
@@ -90,7 +90,7 @@ public class Directions {
 
     void begin(
             UUID initiative,
-            DirectionKind kind,
+            DirectorChangeKind kind,
             UUID person,
             UUID insteadOf,
             Instant since,

@@ -4,14 +4,14 @@ import java.time.LocalDate;
 import java.util.Optional;
 
 /** Summarises the orderly closure of an initiative. Implemented by the module that closes initiatives. */
-public interface EndTold {
+public interface ClosureSummaries {
 
     /**
      * @param farewell what the initiative leaves behind
      * @param path the page that shows what became of each item
      */
-    record Told(LocalDate on, String farewell, String path) {}
+    record ClosureSummary(LocalDate on, String farewell, String path) {}
 
     /** The caller must check that the user can see the initiative. */
-    Optional<Told> end(Initiative initiative);
+    Optional<ClosureSummary> summaryOf(Initiative initiative);
 }

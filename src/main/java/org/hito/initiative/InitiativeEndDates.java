@@ -13,12 +13,12 @@ import org.springframework.stereotype.Component;
 
 /** Looks up the last day of closed initiatives. Their data are shown as of that day. */
 @Component
-public class LastDays {
+public class InitiativeEndDates {
 
     private final Initiatives initiatives;
     private final CommunityCalendar calendar;
 
-    LastDays(Initiatives initiatives, CommunityCalendar calendar) {
+    InitiativeEndDates(Initiatives initiatives, CommunityCalendar calendar) {
         this.initiatives = initiatives;
         this.calendar = calendar;
     }

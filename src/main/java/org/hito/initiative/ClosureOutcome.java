@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
  * @param keeper who is responsible for it now, or null if nobody was named
  */
 @Schema(name = "WhatBecameOfIt")
-public record Settled(Fate fate, @Nullable String keeper) {
+public record ClosureOutcome(Fate fate, @Nullable String keeper) {
 
-    static final Settled ENDED = new Settled(Fate.ENDED, null);
+    static final ClosureOutcome ENDED = new ClosureOutcome(Fate.ENDED, null);
 
     public enum Fate {
         HANDED_OVER,

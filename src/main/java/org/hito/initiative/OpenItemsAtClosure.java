@@ -9,9 +9,9 @@ import java.util.stream.Stream;
  * Lists a module's items that are still open when an initiative is closed. The user who closes it decides what happens to
  * each.
  */
-public interface OpenAtEnd {
+public interface OpenItemsAtClosure {
 
-    List<Open> openAtEnd(UUID initiative);
+    List<OpenItem> openItems(UUID initiative);
 
     /**
      * One line of the list of open items.
@@ -19,7 +19,7 @@ public interface OpenAtEnd {
      * @param things the ids of the records concerned, so that their own pages can show the outcome
      * @param line the text, in the reader's language
      */
-    record Open(List<UUID> things, String line) {
+    record OpenItem(List<UUID> things, String line) {
 
         private static final int LONGEST = 390;
 
@@ -29,8 +29,8 @@ public interface OpenAtEnd {
         }
 
         /** Several items that one decision settles. Names that do not fit are cut off; the text gives their number. */
-        public static Open of(List<UUID> things, String line) {
-            return new Open(things, line.length() <= LONGEST ? line : line.substring(0, LONGEST - 1) + "…");
+        public static OpenItem of(List<UUID> things, String line) {
+            return new OpenItem(things, line.length() <= LONGEST ? line : line.substring(0, LONGEST - 1) + "…");
         }
     }
 }

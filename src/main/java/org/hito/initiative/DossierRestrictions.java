@@ -6,8 +6,8 @@ import java.util.UUID;
  * Hides an initiative's dossiers from a user who can see the rest of it. Implemented by the module that handles conflicts of
  * interest.
  */
-public interface ClosedDossiers {
+public interface DossierRestrictions {
 
     /** Whether the current user, a member of a deciding body, may open none of the initiative's dossiers. */
-    boolean areClosed(UUID initiative);
+    boolean areRestricted(UUID initiative);
 }

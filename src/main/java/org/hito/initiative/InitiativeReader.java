@@ -20,7 +20,7 @@ import org.springframework.stereotype.Component;
  * status is replaced by the closest one that fits the row, so that the page still opens and shows what was changed.
  */
 @Component
-class WholeInitiatives {
+class InitiativeReader {
 
     private static final String READ =
             """
@@ -31,11 +31,11 @@ class WholeInitiatives {
             FROM initiative i WHERE i.id =
             """;
 
-    private static final Rows<Read> ROWS = Rows.of(Read.class);
+    private static final Rows<InitiativeRow> ROWS = Rows.of(InitiativeRow.class);
 
     private final JdbcClient jdbc;
 
-    WholeInitiatives(JdbcClient jdbc) {
+    InitiativeReader(JdbcClient jdbc) {
         this.jdbc = jdbc;
     }
 
@@ -50,7 +50,7 @@ class WholeInitiatives {
                 .list();
     }
 
-    private record Read(
+    private record InitiativeRow(
             UUID id,
             String reference,
             String name,
@@ -71,7 +71,7 @@ class WholeInitiatives {
             @Nullable Instant closedAt,
             @Nullable UUID advisoryBody,
             @Nullable Exclusion exclusion,
-            List<ReadMilestone> milestones,
+            List<MilestoneRow> milestones,
             Integer version) {
 
         Initiative initiative() {
@@ -135,7 +135,7 @@ class WholeInitiatives {
         }
     }
 
-    private record ReadMilestone(
+    private record MilestoneRow(
             String phase, String status, int round, LocalDate planned, @Nullable Instant decided, boolean broughtIn) {
 
         Milestone milestone(Phase phase) {

@@ -3,8 +3,8 @@ package org.hito.initiative;
 import java.util.UUID;
 
 /** Reports whether an initiative is being closed. Implemented by the module that runs its operating years. */
-public interface EndDecided {
+public interface PendingClosures {
 
     /** Whether the council has decided to close the initiative and the closure is still in progress. */
-    boolean of(UUID initiative);
+    boolean closureInProgress(UUID initiative);
 }

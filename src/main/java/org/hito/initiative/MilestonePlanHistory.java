@@ -17,7 +17,7 @@ import org.springframework.stereotype.Component;
 
 /** Reports each milestone's original date, who changed it to what, and whether it was reached on time. */
 @Component
-public class PlanInSight {
+public class MilestonePlanHistory {
 
     /** @param by the name of the user who made the change, or null */
     public record Change(LocalDate before, LocalDate after, @Nullable String by, Instant at) {}
@@ -42,7 +42,7 @@ public class PlanInSight {
     private final CommunityCalendar calendar;
     private final WorkingDays days;
 
-    PlanInSight(PlanChanges changes, People people, CommunityCalendar calendar, WorkingDays days) {
+    MilestonePlanHistory(PlanChanges changes, People people, CommunityCalendar calendar, WorkingDays days) {
         this.changes = changes;
         this.people = people;
         this.calendar = calendar;
