@@ -275,7 +275,7 @@ class EveryPageIT {
     }
 
     @Test
-    void anotherFirmFindsOnlyItsInvitationToTheEncounter() {
+    void anotherFirmFindsOnlyItsInvitationToTheFirmEvent() {
         String encounter = MarkedRecords.MARK + "conveneencounter";
         List<String> listed = List.of(encounter + "name", encounter + "place");
         List<String> invitation =

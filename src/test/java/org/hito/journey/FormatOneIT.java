@@ -50,8 +50,8 @@ class FormatOneIT extends ReleasedData {
 
     /** Minutes that are signed make a checkpoint: the third, if the two of that time are found and signed by the key there. */
     @Test
-    void theTrailFitsTheCheckpointsOfThatTimeAndTheyGoOn() {
-        people.theTrailIsWhole();
+    void theAuditLogFitsTheCheckpointsOfThatTimeAndTheyGoOn() {
+        people.theAuditLogIsWhole();
         String minutes = "/api/minutes/"
                 + client.get("chair", "/api/minutes?status=DRAFT")
                         .must(200)
@@ -71,7 +71,7 @@ class FormatOneIT extends ReleasedData {
                         .asString())
                 .as("continues the two of that time")
                 .matches("[3-9] .*");
-        people.theTrailIsWhole();
+        people.theAuditLogIsWhole();
     }
 
     @Test

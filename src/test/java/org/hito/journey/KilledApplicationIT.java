@@ -16,14 +16,14 @@ class KilledApplicationIT {
     @Test
     void whatWasAnsweredIsInForceAndNothingIsThereTwice() throws Exception {
         try (WebhookReceiver receiver = new WebhookReceiver();
-                MortalApplication application = new MortalApplication()) {
+                KillableApplication application = new KillableApplication()) {
             application.start();
             ApiClient client = application.client();
             KilledAmongWebhooks webhooks = new KilledAmongWebhooks(client, receiver);
             KilledAmongTasks tasks = new KilledAmongTasks(client);
             KilledAmongGates gates = new KilledAmongGates(client);
             KilledAmongVotes votes = new KilledAmongVotes(client);
-            KilledAmongActors actors = new KilledAmongActors(client);
+            KilledAmongImports actors = new KilledAmongImports(client);
             webhooks.awaitFailedAttempt();
 
             UntilKilled first = new UntilKilled();

@@ -54,14 +54,14 @@ final class MarkedRecords {
         submit("record-direct-deal", null, path + "/deals", Map.of(), "buyer", "what");
         submit("record-market-step", null, path + "/markets", Map.of(), "evidence");
         keep("anchors", submit("name-anchor", null, path + "/anchors", Map.of(), "what"));
-        encounter();
+        firmEvent();
         charge();
         contact();
         teamwork();
         new MarkedProjects(this, client, jdbc, initiative).create();
     }
 
-    private void encounter() {
+    private void firmEvent() {
         String today = LocalDate.now(CLOCK).toString();
         String id = keep(
                 "encounters",

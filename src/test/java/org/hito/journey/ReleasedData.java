@@ -198,7 +198,7 @@ abstract class ReleasedData {
 
     @Test
     void theAuditLogMatchesItsCheckpoints() {
-        people.theTrailIsWhole();
+        people.theAuditLogIsWhole();
     }
 
     @Test

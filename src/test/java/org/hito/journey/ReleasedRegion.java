@@ -103,7 +103,7 @@ abstract class ReleasedRegion {
         assertThat(people.years(id))
                 .extracting(year -> year.path("status").asString())
                 .containsExactly("PLANNING", "CLOSED");
-        people.theTrailIsWhole();
+        people.theAuditLogIsWhole();
     }
 
     @Test
@@ -137,7 +137,7 @@ abstract class ReleasedRegion {
                 .must(200);
 
         assertThat(task(initiative, project).path("definition").asString()).isEqualTo("decide-gate");
-        people.theTrailIsWhole();
+        people.theAuditLogIsWhole();
     }
 
     private JsonNode task(String initiative, String project) {

@@ -82,7 +82,7 @@ record ReleasedWork(ApiClient client, Player player) {
                 .toList();
     }
 
-    void theTrailIsWhole() {
+    void theAuditLogIsWhole() {
         List<JsonNode> streams = client.get("auditor", "/api/audit/verification")
                 .must(200)
                 .body()

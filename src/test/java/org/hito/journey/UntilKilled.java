@@ -56,11 +56,11 @@ class UntilKilled {
     }
 
     void await(BooleanSupplier moment) {
-        MortalApplication.awaitMoment(() -> moment.getAsBoolean() || !surprises.isEmpty());
+        KillableApplication.awaitMoment(() -> moment.getAsBoolean() || !surprises.isEmpty());
         assertThat(surprises).isEmpty();
     }
 
-    void kill(MortalApplication application) throws InterruptedException {
+    void kill(KillableApplication application) throws InterruptedException {
         killed = true;
         application.kill();
         for (Thread thread : threads) {

@@ -28,7 +28,7 @@ import org.springframework.web.util.HtmlUtils;
 import tools.jackson.databind.JsonNode;
 
 /** Tests the timeline of the demonstration's initiatives: what is late, what is expected when, and what waits for whom. */
-class CockpitTest extends ProjectJourney {
+class TimelineTest extends ProjectJourney {
 
     @Autowired
     WorkingDays days;
@@ -262,7 +262,7 @@ class CockpitTest extends ProjectJourney {
     }
 
     @Test
-    void whatWaitsSaysTheSameDaysOnThePageOfItsInitiativeAndInTheCockpit() {
+    void whatWaitsSaysTheSameDaysOnThePageOfItsInitiativeAndInTheTimeline() {
         JsonNode line = portfolio("director").stream()
                 .filter(it -> waiting(List.of(it)).stream().anyMatch(what -> what.startsWith("Retomar el asunto")))
                 .findFirst()

@@ -37,7 +37,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Checks that imported initiatives continue from their current position, answering each form with its first options. */
 @DemoTest
 @ExtendWith(SendsTwice.class)
-class BroughtInTest {
+class ImportedInitiativeJourneyTest {
 
     private static final int MOST_STEPS = 120;
 

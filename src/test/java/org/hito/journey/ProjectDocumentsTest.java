@@ -12,7 +12,7 @@ import tools.jackson.databind.json.JsonMapper;
  * Checks access to a project's documents: its team, its group and auditors read all, a council reads what was submitted to
  * it, and other users read none.
  */
-class ProjectPapersTest extends InitiativeJourney {
+class ProjectDocumentsTest extends InitiativeJourney {
 
     private static final int MOST_STEPS = 20;
 

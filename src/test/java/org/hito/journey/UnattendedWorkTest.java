@@ -14,7 +14,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import tools.jackson.databind.JsonNode;
 
 /** Checks that open work without a task is given to a person who can advance it, and is escalated if it is left there. */
-class NothingWaitsForNobodyTest extends ProjectJourney {
+class UnattendedWorkTest extends ProjectJourney {
 
     @Autowired
     Awaited awaited;

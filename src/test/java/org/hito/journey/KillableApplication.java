@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.FileSystemUtils;
 
 /** Runs the application in a separate process that can be killed, with the demonstration and its own database on disk. */
-class MortalApplication implements AutoCloseable {
+class KillableApplication implements AutoCloseable {
 
     /** Below the ports that a system gives out unasked, so that nobody takes it while the application is down. */
     private static final int FIRST_PORT = 20_000;
@@ -32,7 +32,7 @@ class MortalApplication implements AutoCloseable {
     private final ApiClient client;
     private @Nullable ChildJvm running;
 
-    MortalApplication() throws IOException, SQLException {
+    KillableApplication() throws IOException, SQLException {
         folder = Files.createTempDirectory("mortal");
         KeptDemonstration.begin(folder.resolve("data"));
         port = freePort();

@@ -25,7 +25,7 @@ import tools.jackson.databind.node.IntNode;
 
 /** Checks that a request with an as-of date returns what the same request returned on that date. */
 @DemoTest
-class AsItStoodTest {
+class AsOfViewTest {
 
     private static final int DAYS = Depth.of(6, 20);
     private static final Pattern OF_ONE = Pattern.compile("/api/(initiatives|projects)/\\{id}[^{]*");

@@ -37,7 +37,7 @@ import org.springframework.web.util.HtmlUtils;
 
 /** Checks that an as-of page is marked as such, keeps its date and allows no commands. */
 @HitoTest
-class DayOfThePastTest {
+class AsOfPageTest {
 
     private static final String HELD = ">En pausa<";
     private static final String OPEN = "\"enabled\":true";

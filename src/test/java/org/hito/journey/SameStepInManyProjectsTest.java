@@ -16,7 +16,7 @@ import tools.jackson.databind.JsonNode;
  * Checks that when the same step is open in many projects, each task names its project, and completing one does not lead to
  * another project.
  */
-class TasksOfManyThingsTest extends ProjectJourney {
+class SameStepInManyProjectsTest extends ProjectJourney {
 
     @Autowired
     WhatFollows follows;
@@ -35,7 +35,7 @@ class TasksOfManyThingsTest extends ProjectJourney {
                                 .body()
                                 .path("items")
                                 .valueStream()
-                                .map(TasksOfManyThingsTest::said)
+                                .map(SameStepInManyProjectsTest::said)
                                 .toList())
                 .doesNotHaveDuplicates());
         assertThat(page("director", "/initiatives/" + initiative)).contains("Compra de empaques", "Compra de fletes");

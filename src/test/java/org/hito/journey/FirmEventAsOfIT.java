@@ -15,7 +15,7 @@ import org.springframework.test.web.servlet.MockMvc;
 
 /** Checks that as-of pages do not link to a firm event's forms, whose URLs look like those of lists. */
 @DemoTest
-class EncounterOfThePastIT {
+class FirmEventAsOfIT {
 
     @Autowired
     MockMvc mvc;
