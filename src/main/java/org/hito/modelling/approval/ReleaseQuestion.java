@@ -64,18 +64,18 @@ class ReleaseQuestion implements TitleTemplates {
                 1,
                 text(TITLE, number),
                 String.join("\n", lines),
-                List.of(ReleasePaper.of(release, text(PAPER, number))),
+                List.of(ReleaseVoteDocument.of(release, text(PAPER, number))),
                 List.of(),
                 actor.person());
     }
 
     @Override
-    public List<String> beginnings(Locale language) {
+    public List<String> prefixes(Locale language) {
         return List.of();
     }
 
     @Override
-    public List<String> frames(Locale language) {
+    public List<String> nameTemplates(Locale language) {
         return MessageLineTemplates.of(messages, language, TITLE, PAPER);
     }
 

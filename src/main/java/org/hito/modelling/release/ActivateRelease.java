@@ -28,7 +28,7 @@ public class ActivateRelease implements ButtonCommand<ModelRelease, ModelRelease
     private final ApprovalSetting approval;
     private final People people;
     private final Clock clock;
-    private final CouncilNotices notices;
+    private final ReleaseCouncilNotifier notices;
     private final ActivationWarnings warnings;
 
     ActivateRelease(
@@ -37,7 +37,7 @@ public class ActivateRelease implements ButtonCommand<ModelRelease, ModelRelease
             ApprovalSetting approval,
             People people,
             Clock clock,
-            CouncilNotices notices,
+            ReleaseCouncilNotifier notices,
             ActivationWarnings warnings) {
         this.releases = releases;
         this.deployment = deployment;

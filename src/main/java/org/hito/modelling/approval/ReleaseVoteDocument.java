@@ -21,13 +21,13 @@ import org.springframework.stereotype.Component;
 
 /** The document of a vote on a release. Its sealed text is the manifest, whose SHA-256 is the release's hash. */
 @Component
-class ReleasePaper implements FrozenDocuments, FrozenDocumentRenderer, FinalDecisions {
+class ReleaseVoteDocument implements FrozenDocuments, FrozenDocumentRenderer, FinalDecisions {
 
     private static final Pattern PATH = Pattern.compile("/model-releases/([0-9a-f-]{36})/changes");
 
     private final ModelReleases releases;
 
-    ReleasePaper(ModelReleases releases) {
+    ReleaseVoteDocument(ModelReleases releases) {
         this.releases = releases;
     }
 
@@ -36,7 +36,7 @@ class ReleasePaper implements FrozenDocuments, FrozenDocumentRenderer, FinalDeci
     }
 
     @Override
-    public boolean lieAt(String path) {
+    public boolean handles(String path) {
         return PATH.matcher(path).matches();
     }
 
@@ -57,7 +57,7 @@ class ReleasePaper implements FrozenDocuments, FrozenDocumentRenderer, FinalDeci
 
     @Override
     public boolean isFinal(Item item) {
-        return item.papers().stream().anyMatch(it -> lieAt(it.href()));
+        return item.papers().stream().anyMatch(it -> handles(it.href()));
     }
 
     private Optional<ModelRelease> find(String path) {

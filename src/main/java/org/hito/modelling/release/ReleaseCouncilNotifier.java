@@ -11,13 +11,13 @@ import org.springframework.stereotype.Component;
 
 /** Notifies the promoter council when administrators may change, or have changed, the processes without its vote. */
 @Component
-class CouncilNotices {
+class ReleaseCouncilNotifier {
 
     private final Notices notices;
     private final Bodies bodies;
     private final ApprovalSetting approval;
 
-    CouncilNotices(Notices notices, Bodies bodies, ApprovalSetting approval) {
+    ReleaseCouncilNotifier(Notices notices, Bodies bodies, ApprovalSetting approval) {
         this.notices = notices;
         this.bodies = bodies;
         this.approval = approval;
