@@ -27,29 +27,29 @@ import org.springframework.transaction.annotation.Transactional;
 class AccountMails implements AccountMail {
 
     private final MailTable mails;
-    private final Letters letters;
-    private final Choices choices;
+    private final MailRenderer mailRenderer;
+    private final NotificationPreferences notificationPreferences;
     private final People people;
     private final Clock clock;
     private final boolean somewhere;
 
     AccountMails(
             MailTable mails,
-            Letters letters,
-            Choices choices,
+            MailRenderer mailRenderer,
+            NotificationPreferences notificationPreferences,
             People people,
             Clock clock,
-            ObjectProvider<MailDoor> door) {
+            ObjectProvider<MailTransport> door) {
         this.mails = mails;
-        this.letters = letters;
-        this.choices = choices;
+        this.mailRenderer = mailRenderer;
+        this.notificationPreferences = notificationPreferences;
         this.people = people;
         this.clock = clock;
         this.somewhere = door.getIfAvailable() != null;
     }
 
     @Override
-    public boolean leaves() {
+    public boolean enabled() {
         return somewhere;
     }
 
@@ -72,17 +72,17 @@ class AccountMails implements AccountMail {
             throw new IllegalStateException("Person " + to + " has no address");
         }
         if (language != null) {
-            choices.read(to, language);
+            notificationPreferences.setLanguage(to, language);
         }
-        Locale chosen = choices.of(List.of(to)).getOrDefault(to, Choice.NONE).language();
+        Locale chosen = notificationPreferences.of(List.of(to)).getOrDefault(to, NotificationPreference.NONE).language();
         Instant now = clock.instant();
-        News news = new News(Set.of(), words, facts, path, null);
+        NotificationContent notificationContent = new NotificationContent(Set.of(), words, facts, path, null);
         mails.add(
                 UUID.randomUUID(),
                 to,
                 Mail.ACCOUNT,
                 chosen.getLanguage(),
-                letters.toComeIn(reader.displayName(), chosen, news),
+                mailRenderer.accountAccess(reader.displayName(), chosen, notificationContent),
                 now,
                 now);
     }

@@ -46,7 +46,7 @@ final class CalendarFile {
 
     /** The file for download from a page. The same entry gives the same bytes. */
     static String published(CalendarEntry entry) {
-        return written(event(entry), entry.cancelled() ? ImmutableMethod.CANCEL : ImmutableMethod.PUBLISH);
+        return serialise(event(entry), entry.cancelled() ? ImmutableMethod.CANCEL : ImmutableMethod.PUBLISH);
     }
 
     /**
@@ -59,7 +59,7 @@ final class CalendarFile {
                 .add(Role.REQ_PARTICIPANT)
                 .add(PartStat.NEEDS_ACTION)
                 .add(Rsvp.FALSE));
-        return written(event, entry.cancelled() ? ImmutableMethod.CANCEL : ImmutableMethod.REQUEST);
+        return serialise(event, entry.cancelled() ? ImmutableMethod.CANCEL : ImmutableMethod.REQUEST);
     }
 
     private static VEvent event(CalendarEntry entry) {
@@ -87,7 +87,7 @@ final class CalendarFile {
         return property.add(new Cn(party.name()));
     }
 
-    private static String written(VEvent event, Method method) {
+    private static String serialise(VEvent event, Method method) {
         Calendar calendar = new Calendar();
         calendar.add(new ProdId("-//Hito//notification//ES"));
         calendar.add(ImmutableVersion.VERSION_2_0);
@@ -103,7 +103,7 @@ final class CalendarFile {
     }
 
     /** Splits the concatenated calendar files of a mail with several entries. */
-    static List<String> each(String files) {
+    static List<String> split(String files) {
         return Arrays.stream(files.split("(?=" + BEGIN + ")"))
                 .filter(it -> it.startsWith(BEGIN))
                 .toList();

@@ -22,7 +22,7 @@ import org.springframework.stereotype.Component;
 class CheckpointMails {
 
     private final MailTable mails;
-    private final Letters letters;
+    private final MailRenderer mailRenderer;
     private final CommunityCalendar calendar;
     private final Clock clock;
     private final boolean somewhere;
@@ -30,13 +30,13 @@ class CheckpointMails {
 
     CheckpointMails(
             MailTable mails,
-            Letters letters,
+            MailRenderer mailRenderer,
             CommunityCalendar calendar,
             Clock clock,
-            ObjectProvider<MailDoor> door,
+            ObjectProvider<MailTransport> door,
             @Value("${hito.checkpoints.copies:}") List<String> places) {
         this.mails = mails;
-        this.letters = letters;
+        this.mailRenderer = mailRenderer;
         this.calendar = calendar;
         this.clock = clock;
         this.somewhere = door.getIfAvailable() != null;
@@ -62,10 +62,10 @@ class CheckpointMails {
         mails.addForAddress(
                 UUID.nameUUIDFromBytes(once.getBytes(StandardCharsets.UTF_8)),
                 address,
-                Choice.SPANISH.getLanguage(),
-                letters.toAddress(
-                        Choice.SPANISH,
-                        new News(Set.of(), "notification.checkpoint", facts, "/audit/verification", null)),
+                NotificationPreference.SPANISH.getLanguage(),
+                mailRenderer.toAddress(
+                        NotificationPreference.SPANISH,
+                        new NotificationContent(Set.of(), "notification.checkpoint", facts, "/audit/verification", null)),
                 clock.instant());
     }
 }

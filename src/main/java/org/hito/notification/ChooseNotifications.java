@@ -30,24 +30,24 @@ import org.jspecify.annotations.Nullable;
         notice = "notification.choices.saved",
         back = "/me/notifications")
 public class ChooseNotifications
-        implements InputCommand<None, ChooseNotifications.Wanted, None>,
-                ApiView<None, Choices.NotificationChoices>,
+        implements InputCommand<None, ChooseNotifications.PreferencesRequest, None>,
+                ApiView<None, NotificationPreferences.NotificationChoices>,
                 Versioned<None>,
                 InlineEdit<None> {
 
     /**
      * @param language es or en; null leaves it unchanged
-     * @param kinds AT_ONCE, DAILY or NEVER by kind; other kinds are unchanged
+     * @param notificationKinds AT_ONCE, DAILY or NEVER by kind; other kinds are unchanged
      */
     @Schema(name = "Wanted")
-    public record Wanted(@Nullable String language, @Nullable Map<String, String> kinds) {}
+    public record PreferencesRequest(@Nullable String language, @Nullable Map<String, String> kinds) {}
 
-    private final Choices choices;
-    private final Kinds kinds;
+    private final NotificationPreferences notificationPreferences;
+    private final NotificationKinds notificationKinds;
 
-    ChooseNotifications(Choices choices, Kinds kinds) {
-        this.choices = choices;
-        this.kinds = kinds;
+    ChooseNotifications(NotificationPreferences notificationPreferences, NotificationKinds notificationKinds) {
+        this.notificationPreferences = notificationPreferences;
+        this.notificationKinds = notificationKinds;
     }
 
     @Override
@@ -57,16 +57,16 @@ public class ChooseNotifications
 
     @Override
     public Object state(None none) {
-        Choices.NotificationChoices mine = choices.mine();
+        NotificationPreferences.NotificationChoices mine = notificationPreferences.mine();
         return List.of(mine.language(), mine.kinds());
     }
 
     @Override
     public List<EditField> fields(None none, Target posted) {
-        return fields(choices.mine());
+        return fields(notificationPreferences.mine());
     }
 
-    public List<EditField> fields(Choices.NotificationChoices mine) {
+    public List<EditField> fields(NotificationPreferences.NotificationChoices mine) {
         List<EditField> fields = new ArrayList<>();
         mine.kinds()
                 .forEach(it -> fields.add(
@@ -77,29 +77,29 @@ public class ChooseNotifications
 
     /** The page has one field for each kind, and always sends the language. */
     @Override
-    public Wanted fromPage(Target target) {
+    public PreferencesRequest fromPage(Target target) {
         Map<String, String> chosen = new LinkedHashMap<>();
-        for (String kind : kinds.names()) {
+        for (String kind : notificationKinds.names()) {
             String frequency = target.parameter(kind);
             if (frequency != null) {
                 chosen.put(kind, frequency);
             }
         }
-        return new Wanted(Objects.requireNonNullElse(target.parameter("language"), ""), chosen);
+        return new PreferencesRequest(Objects.requireNonNullElse(target.parameter("language"), ""), chosen);
     }
 
     @Override
-    public None execute(None none, Wanted input, InputCheck check) {
+    public None execute(None none, PreferencesRequest input, InputCheck check) {
         Map<String, Frequency> chosen = new LinkedHashMap<>();
         Objects.requireNonNullElse(input.kinds, Map.<String, String>of())
                 .forEach((kind, frequency) -> chosen.put(kind, frequency(frequency)));
-        choices.choose(input.language, chosen);
+        notificationPreferences.choose(input.language, chosen);
         return None.NONE;
     }
 
     @Override
-    public Choices.NotificationChoices view(None none) {
-        return choices.mine();
+    public NotificationPreferences.NotificationChoices view(None none) {
+        return notificationPreferences.mine();
     }
 
     private static Frequency frequency(@Nullable String text) {

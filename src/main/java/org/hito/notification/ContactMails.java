@@ -19,21 +19,21 @@ import org.springframework.transaction.annotation.Transactional;
 class ContactMails implements ContactMail {
 
     private final MailTable mails;
-    private final Letters letters;
+    private final MailRenderer mailRenderer;
     private final ConsentLinks consents;
     private final Clock clock;
     private final boolean somewhere;
 
-    ContactMails(MailTable mails, Letters letters, ConsentLinks consents, Clock clock, ObjectProvider<MailDoor> door) {
+    ContactMails(MailTable mails, MailRenderer mailRenderer, ConsentLinks consents, Clock clock, ObjectProvider<MailTransport> door) {
         this.mails = mails;
-        this.letters = letters;
+        this.mailRenderer = mailRenderer;
         this.consents = consents;
         this.clock = clock;
         this.somewhere = door.getIfAvailable() != null;
     }
 
     @Override
-    public boolean leaves() {
+    public boolean canSend() {
         return somewhere;
     }
 
@@ -44,12 +44,12 @@ class ContactMails implements ContactMail {
             throw new IllegalStateException("Contact " + to.id() + " may not be written to");
         }
         Instant now = clock.instant();
-        News news = new News(Set.of(), words, facts, path, null);
+        NotificationContent notificationContent = new NotificationContent(Set.of(), words, facts, path, null);
         mails.addForContact(
                 UUID.randomUUID(),
                 to.id(),
-                Choice.SPANISH.getLanguage(),
-                letters.toContact(to.person().name(), Choice.SPANISH, news, consents.of(to)),
+                NotificationPreference.SPANISH.getLanguage(),
+                mailRenderer.toContact(to.person().name(), NotificationPreference.SPANISH, notificationContent, consents.of(to)),
                 now);
     }
 

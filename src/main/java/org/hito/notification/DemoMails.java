@@ -39,32 +39,32 @@ class DemoMails {
     private static final Duration RECENT = Duration.ofDays(90);
 
     private final OutboxTable outbox;
-    private final RoundOpenedKind opened;
-    private final RoundClosedKind closed;
-    private final TaskKind task;
+    private final RoundOpenedNotification opened;
+    private final RoundClosedNotification closed;
+    private final TaskNotification task;
     private final People people;
     private final Team team;
     private final InboxTasks tasks;
     private final RoundList rounds;
     private final CurrentActor currentActor;
     private final TransactionTemplate transaction;
-    private final Addressing addressing;
-    private final Courier courier;
+    private final OutboxProcessor outboxProcessor;
+    private final MailDispatcher mailDispatcher;
     private final Clock clock;
 
     DemoMails(
             OutboxTable outbox,
-            RoundOpenedKind opened,
-            RoundClosedKind closed,
-            TaskKind task,
+            RoundOpenedNotification opened,
+            RoundClosedNotification closed,
+            TaskNotification task,
             People people,
             Team team,
             InboxTasks tasks,
             RoundList rounds,
             CurrentActor currentActor,
             TransactionTemplate transaction,
-            Addressing addressing,
-            Courier courier,
+            OutboxProcessor outboxProcessor,
+            MailDispatcher mailDispatcher,
             Clock clock) {
         this.outbox = outbox;
         this.opened = opened;
@@ -76,8 +76,8 @@ class DemoMails {
         this.rounds = rounds;
         this.currentActor = currentActor;
         this.transaction = transaction;
-        this.addressing = addressing;
-        this.courier = courier;
+        this.outboxProcessor = outboxProcessor;
+        this.mailDispatcher = mailDispatcher;
         this.clock = clock;
     }
 
@@ -91,15 +91,15 @@ class DemoMails {
     }
 
     private void write(PersonView director) {
-        List<Occasion> occasions = handful(director);
+        List<OutboxEvent> occasions = sampleEvents(director);
         transaction.executeWithoutResult(
-                status -> occasions.forEach(it -> outbox.add(UUID.randomUUID(), List.of(new Outbox.Taken(it, null)))));
-        addressing.all();
-        courier.all();
+                status -> occasions.forEach(it -> outbox.add(UUID.randomUUID(), List.of(new Outbox.PendingEvent(it, null)))));
+        outboxProcessor.processAll();
+        mailDispatcher.sendDue();
     }
 
-    private List<Occasion> handful(PersonView director) {
-        List<Occasion> occasions = new ArrayList<>();
+    private List<OutboxEvent> sampleEvents(PersonView director) {
+        List<OutboxEvent> occasions = new ArrayList<>();
         currentActor.as(Actor.person(director.id()), () -> {
             newest(RoundStatus.OPEN).forEach(it -> occasions.add(of(opened, it, it.openedAt())));
             newest(RoundStatus.CLOSED).forEach(it -> {
@@ -123,8 +123,8 @@ class DemoMails {
         return rounds.page(new RoundList.Filter(null, null, status), null, 1).items();
     }
 
-    private static Occasion of(NoticeKind kind, Round round, java.time.Instant at) {
-        return new Occasion(
+    private static OutboxEvent of(NotificationKind kind, Round round, java.time.Instant at) {
+        return new OutboxEvent(
                 UUID.randomUUID(),
                 kind.name(),
                 round.id().toString(),
@@ -133,7 +133,7 @@ class DemoMails {
                 at);
     }
 
-    private Occasion of(TaskRow row) {
+    private OutboxEvent of(TaskRow row) {
         TaskOpened event = new TaskOpened(
                 row.id(),
                 row.process(),
@@ -142,6 +142,6 @@ class DemoMails {
                 row.initiative(),
                 null,
                 List.of("director@" + row.initiative()));
-        return new Occasion(UUID.randomUUID(), task.name(), row.id(), TaskKind.facts(event), null, row.created());
+        return new OutboxEvent(UUID.randomUUID(), task.name(), row.id(), TaskNotification.facts(event), null, row.created());
     }
 }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param contact an organisation's contact without an account, or null
  * @param address an address from the configuration, or null
  * @param id also its Message-ID, so that a repeated delivery can be recognised
- * @param kind the name of a {@link NoticeKind}; {@code SEVERAL} or {@code DAILY} for a mail with several notifications,
+ * @param kind the name of a {@link NotificationKind}; {@code SEVERAL} or {@code DAILY} for a mail with several notifications,
  *     {@code CONTACT} for one to a contact, {@code ACCOUNT} for one with an account access link, {@code CHECKPOINT} for one
  *     to an auditor's address
  * @param at when the reported event happened

@@ -28,14 +28,14 @@ public class MailQueue implements MeterBinder {
     private final MailTable mails;
     private final People people;
     private final NotificationSettings settings;
-    private final @Nullable MailDoor door;
+    private final @Nullable MailTransport door;
 
     MailQueue(
             JdbcClient jdbc,
             MailTable mails,
             People people,
             NotificationSettings settings,
-            ObjectProvider<MailDoor> door) {
+            ObjectProvider<MailTransport> door) {
         this.jdbc = jdbc;
         this.mails = mails;
         this.people = people;
@@ -50,7 +50,7 @@ public class MailQueue implements MeterBinder {
      * @param lastError the error of the latest failed mail
      */
     @Schema(name = "MailStanding")
-    public record MailStanding(
+    public record MailQueueStatus(
             @Nullable String door,
             String from,
             String publicUrl,
@@ -83,7 +83,7 @@ public class MailQueue implements MeterBinder {
             @Nullable String lastError,
             @Nullable Instant sentAt) {}
 
-    public MailStanding standing() {
+    public MailQueueStatus status() {
         mustRead();
         return jdbc.sql(
                         """
@@ -99,7 +99,7 @@ public class MailQueue implements MeterBinder {
                           ) AS last_error
                         FROM notification_mail
                         """)
-                .query((row, n) -> new MailStanding(
+                .query((row, n) -> new MailQueueStatus(
                         door == null ? null : door.name(),
                         settings.from(),
                         settings.publicUrl(),

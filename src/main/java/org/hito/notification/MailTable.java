@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
-import org.hito.notification.Letters.Letter;
+import org.hito.notification.MailRenderer.RenderedMail;
 import org.hito.platform.Cursor;
 import org.hito.platform.Rows;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +29,7 @@ class MailTable {
     }
 
     /** Adds a mail to a contact without an account. It is deleted with that contact's data. */
-    void addForContact(UUID id, UUID contact, String language, Letter letter, Instant now) {
+    void addForContact(UUID id, UUID contact, String language, RenderedMail renderedMail, Instant now) {
         jdbc.sql(
                         """
                         INSERT INTO notification_mail (id, contact, kind, language, subject, plain, html, at, state, next_try)
@@ -39,15 +39,15 @@ class MailTable {
                 .param("contact", contact)
                 .param("kind", Mail.CONTACT)
                 .param("language", language)
-                .param("subject", letter.subject())
-                .param("plain", letter.plain())
-                .param("html", letter.html())
+                .param("subject", renderedMail.subject())
+                .param("plain", renderedMail.plain())
+                .param("html", renderedMail.html())
                 .param("now", Timestamp.from(now))
                 .update();
     }
 
     /** Adds a mail to a configured address. Adding the same id again does nothing. */
-    void addForAddress(UUID id, String address, String language, Letter letter, Instant now) {
+    void addForAddress(UUID id, String address, String language, RenderedMail renderedMail, Instant now) {
         jdbc.sql(
                         """
                         INSERT INTO notification_mail (id, address, kind, language, subject, plain, html, at, state, next_try)
@@ -58,14 +58,14 @@ class MailTable {
                 .param("address", address)
                 .param("kind", Mail.CHECKPOINT)
                 .param("language", language)
-                .param("subject", letter.subject())
-                .param("plain", letter.plain())
-                .param("html", letter.html())
+                .param("subject", renderedMail.subject())
+                .param("plain", renderedMail.plain())
+                .param("html", renderedMail.html())
                 .param("now", Timestamp.from(now))
                 .update();
     }
 
-    void add(UUID id, UUID person, String kind, String language, Letter letter, Instant at, Instant now) {
+    void add(UUID id, UUID person, String kind, String language, RenderedMail renderedMail, Instant at, Instant now) {
         jdbc.sql(
                         """
                         INSERT INTO notification_mail (id, person, kind, language, subject, plain, html, calendar, at, state, next_try)
@@ -75,10 +75,10 @@ class MailTable {
                 .param("person", person)
                 .param("kind", kind)
                 .param("language", language)
-                .param("subject", letter.subject())
-                .param("plain", letter.plain())
-                .param("html", letter.html())
-                .param("calendar", letter.calendar())
+                .param("subject", renderedMail.subject())
+                .param("plain", renderedMail.plain())
+                .param("html", renderedMail.html())
+                .param("calendar", renderedMail.calendar())
                 .param("at", Timestamp.from(at))
                 .param("now", Timestamp.from(now))
                 .update();
@@ -100,7 +100,7 @@ class MailTable {
     }
 
     /** Clears the body of a delivered mail that contains a secret link. */
-    void forgetSecret(UUID id) {
+    void clearBody(UUID id) {
         jdbc.sql("UPDATE notification_mail SET plain = '', html = '' WHERE id = ?")
                 .param(id)
                 .update();
@@ -197,7 +197,7 @@ class MailTable {
     }
 
     /** Deletes the mails sent before that time and returns their number. */
-    int forget(Instant before) {
+    int deleteSentBefore(Instant before) {
         return jdbc.sql("DELETE FROM notification_mail WHERE state = 'SENT' AND sent_at < ?")
                 .param(Timestamp.from(before))
                 .update();

@@ -23,10 +23,10 @@ public class MyMails {
     private final CurrentActor currentActor;
     private final boolean demonstration;
 
-    MyMails(MailTable mails, CurrentActor currentActor, ObjectProvider<MailDoor> door) {
+    MyMails(MailTable mails, CurrentActor currentActor, ObjectProvider<MailTransport> door) {
         this.mails = mails;
         this.currentActor = currentActor;
-        this.demonstration = door.stream().anyMatch(MailDoor::shows);
+        this.demonstration = door.stream().anyMatch(MailTransport::displaysOnly);
     }
 
     /**

@@ -30,7 +30,7 @@ public class Outbox {
     private final boolean somewhere;
     private volatile boolean ready;
 
-    Outbox(OutboxTable table, CurrentActor currentActor, Clock clock, ObjectProvider<MailDoor> door) {
+    Outbox(OutboxTable table, CurrentActor currentActor, Clock clock, ObjectProvider<MailTransport> door) {
         this.table = table;
         this.currentActor = currentActor;
         this.clock = clock;
@@ -43,29 +43,29 @@ public class Outbox {
         ready = true;
     }
 
-    public void put(NoticeKind kind, String subject, Map<String, String> facts) {
+    public void put(NotificationKind kind, String subject, Map<String, String> facts) {
         put(kind, subject, facts, null);
     }
 
     /** @param once a key under which the notification is sent at most once, or null */
-    void put(NoticeKind kind, String subject, Map<String, String> facts, @Nullable String once) {
+    void put(NotificationKind kind, String subject, Map<String, String> facts, @Nullable String once) {
         if (somewhere && ready) {
             Instant now = clock.instant();
             UUID actor = currentActor.get().person();
-            take(new Taken(new Occasion(UUID.randomUUID(), kind.name(), subject, facts, actor, now), once));
+            take(new PendingEvent(new OutboxEvent(UUID.randomUUID(), kind.name(), subject, facts, actor, now), once));
         }
     }
 
     /** Like {@link #put}, but the person who caused the event is notified too. */
-    void putForEveryone(NoticeKind kind, String subject, Map<String, String> facts) {
+    void putForEveryone(NotificationKind kind, String subject, Map<String, String> facts) {
         if (somewhere && ready) {
-            take(new Taken(new Occasion(UUID.randomUUID(), kind.name(), subject, facts, null, clock.instant()), null));
+            take(new PendingEvent(new OutboxEvent(UUID.randomUUID(), kind.name(), subject, facts, null, clock.instant()), null));
         }
     }
 
-    private void take(Taken taken) {
+    private void take(PendingEvent pendingEvent) {
         if (!TransactionSynchronizationManager.isActualTransactionActive()) {
-            throw new IllegalStateException("No transaction to tell of " + taken.occasion.kind() + " in");
+            throw new IllegalStateException("No transaction to tell of " + pendingEvent.occasion.kind() + " in");
         }
         Collector collector = (Collector) TransactionSynchronizationManager.getResource(this);
         if (collector == null) {
@@ -73,15 +73,15 @@ public class Outbox {
             TransactionSynchronizationManager.bindResource(this, collector);
             TransactionSynchronizationManager.registerSynchronization(collector);
         }
-        collector.taken.add(taken);
+        collector.taken.add(pendingEvent);
     }
 
-    record Taken(Occasion occasion, @Nullable String once) {}
+    record PendingEvent(OutboxEvent occasion, @Nullable String once) {}
 
     /** Runs before the audit log is written, because that holds locks until the commit. */
     private class Collector implements TransactionSynchronization {
 
-        private final List<Taken> taken = new ArrayList<>();
+        private final List<PendingEvent> taken = new ArrayList<>();
 
         @Override
         public int getOrder() {

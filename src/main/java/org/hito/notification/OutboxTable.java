@@ -16,7 +16,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Component
 class OutboxTable {
 
-    static final Rows<Occasion> OCCASION = Rows.of(Occasion.class);
+    static final Rows<OutboxEvent> OCCASION = Rows.of(OutboxEvent.class);
 
     private final JdbcTemplate batches;
     private final JdbcClient jdbc;
@@ -28,7 +28,7 @@ class OutboxTable {
         this.json = json;
     }
 
-    void add(UUID batch, List<Outbox.Taken> taken) {
+    void add(UUID batch, List<Outbox.PendingEvent> taken) {
         batches.batchUpdate(
                 """
                 INSERT INTO notification_outbox (id, batch, kind, subject, facts, actor, at, once, next_try)
@@ -37,18 +37,18 @@ class OutboxTable {
                 taken.stream().map(it -> row(batch, it)).toList());
     }
 
-    private @Nullable Object[] row(UUID batch, Outbox.Taken taken) {
-        Occasion occasion = taken.occasion();
-        Timestamp at = Timestamp.from(occasion.at());
+    private @Nullable Object[] row(UUID batch, Outbox.PendingEvent pendingEvent) {
+        OutboxEvent outboxEvent = pendingEvent.occasion();
+        Timestamp at = Timestamp.from(outboxEvent.at());
         return new @Nullable Object[] {
-            occasion.id(),
+            outboxEvent.id(),
             batch,
-            occasion.kind(),
-            occasion.subject(),
-            json.writeValueAsString(occasion.facts()),
-            occasion.actor(),
+            outboxEvent.kind(),
+            outboxEvent.subject(),
+            json.writeValueAsString(outboxEvent.facts()),
+            outboxEvent.actor(),
             at,
-            taken.once(),
+            pendingEvent.once(),
             at
         };
     }
@@ -66,7 +66,7 @@ class OutboxTable {
     }
 
     private Batch batch(UUID id, int tries) {
-        List<Occasion> occasions = jdbc.sql(
+        List<OutboxEvent> occasions = jdbc.sql(
                         """
                         SELECT * FROM notification_outbox WHERE batch = ? AND told_at IS NULL
                         ORDER BY at, id FOR UPDATE SKIP LOCKED
@@ -77,24 +77,24 @@ class OutboxTable {
         return new Batch(id, tries, occasions);
     }
 
-    record Batch(UUID id, int tries, List<Occasion> occasions) {}
+    record Batch(UUID id, int tries, List<OutboxEvent> occasions) {}
 
-    void told(List<Occasion> occasions, Instant now) {
+    void markProcessed(List<OutboxEvent> occasions, Instant now) {
         jdbc.sql("UPDATE notification_outbox SET told_at = ? WHERE id = ANY (?)")
                 .params(
                         Timestamp.from(now),
-                        occasions.stream().map(Occasion::id).toArray(UUID[]::new))
+                        occasions.stream().map(OutboxEvent::id).toArray(UUID[]::new))
                 .update();
     }
 
-    /** Schedules another attempt, with the increasing delay of {@link Retry}. */
+    /** Schedules another attempt, with the increasing delay of {@link MailBackoff}. */
     void failed(Batch batch, Instant now, String error) {
         jdbc.sql(
                         """
                         UPDATE notification_outbox SET tries = tries + 1, next_try = ?, last_error = ?
                         WHERE batch = ? AND told_at IS NULL
                         """)
-                .params(Timestamp.from(now.plus(Retry.after(batch.tries() + 1))), error, batch.id())
+                .params(Timestamp.from(now.plus(MailBackoff.after(batch.tries() + 1))), error, batch.id())
                 .update();
     }
 
@@ -112,7 +112,7 @@ class OutboxTable {
     }
 
     /** Deletes the events that were processed before that time and do not wait for a daily mail. */
-    void forget(Instant before) {
+    void deleteProcessedBefore(Instant before) {
         jdbc.sql(
                         """
                         DELETE FROM notification_outbox o WHERE o.told_at < ? AND NOT EXISTS

@@ -21,7 +21,7 @@ import org.hito.identity.Addressee;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
-import org.hito.notification.Letters.Letter;
+import org.hito.notification.MailRenderer.RenderedMail;
 import org.hito.notification.smtp.FailureReason;
 import org.hito.notification.smtp.SendFailed;
 import org.hito.platform.BadInput;
@@ -46,8 +46,8 @@ public class SendTestMail implements InputCommand<None, SendTestMail.TestMailReq
     private static final String KIND = "TEST";
     private static final int LONGEST_ADDRESS = 254;
 
-    private final @Nullable MailDoor door;
-    private final Letters letters;
+    private final @Nullable MailTransport door;
+    private final MailRenderer mailRenderer;
     private final People people;
     private final Phrases phrases;
     private final AuditLog auditLog;
@@ -56,8 +56,8 @@ public class SendTestMail implements InputCommand<None, SendTestMail.TestMailReq
     private final MessageHold hold;
 
     SendTestMail(
-            ObjectProvider<MailDoor> door,
-            Letters letters,
+            ObjectProvider<MailTransport> door,
+            MailRenderer mailRenderer,
             People people,
             Phrases phrases,
             AuditLog auditLog,
@@ -65,7 +65,7 @@ public class SendTestMail implements InputCommand<None, SendTestMail.TestMailReq
             Clock clock,
             MessageHold hold) {
         this.door = door.getIfAvailable();
-        this.letters = letters;
+        this.mailRenderer = mailRenderer;
         this.people = people;
         this.phrases = phrases;
         this.auditLog = auditLog;
@@ -113,7 +113,7 @@ public class SendTestMail implements InputCommand<None, SendTestMail.TestMailReq
     }
 
     private TestMailResult send(PersonView administrator, String address) {
-        if (door == null || door.shows()) {
+        if (door == null || door.displaysOnly()) {
             return failed(FailureReason.NO_SERVER, null);
         }
         Mail mail = mail(administrator, address);
@@ -132,7 +132,7 @@ public class SendTestMail implements InputCommand<None, SendTestMail.TestMailReq
 
     private Mail mail(PersonView administrator, String address) {
         Locale language = LocaleContextHolder.getLocale();
-        Letter letter = letters.test(administrator.displayName(), language);
+        RenderedMail renderedMail = mailRenderer.test(administrator.displayName(), language);
         Instant now = clock.instant();
         return new Mail(
                 UUID.randomUUID(),
@@ -141,9 +141,9 @@ public class SendTestMail implements InputCommand<None, SendTestMail.TestMailReq
                 address,
                 KIND,
                 language.getLanguage(),
-                letter.subject(),
-                letter.plain(),
-                letter.html(),
+                renderedMail.subject(),
+                renderedMail.plain(),
+                renderedMail.html(),
                 null,
                 now,
                 Mail.State.WAITING,

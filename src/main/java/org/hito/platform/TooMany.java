@@ -20,7 +20,7 @@ public class TooMany extends ProblemException {
         this.wait = wait;
     }
 
-    /** Whole seconds, at least one, for the {@code Retry-After} header. */
+    /** Whole seconds, at least one, for the {@code MailBackoff-After} header. */
     public long retryAfter() {
         return seconds(wait);
     }

@@ -81,8 +81,8 @@ class CalendarFileTest {
         String called = CalendarFile.invitation(SESSION, READER);
         String off = CalendarFile.invitation(changed(SESSION.start(), true), READER);
 
-        assertThat(CalendarFile.each(called + off)).containsExactly(called, off);
-        assertThat(CalendarFile.each(called)).containsExactly(called);
+        assertThat(CalendarFile.split(called + off)).containsExactly(called, off);
+        assertThat(CalendarFile.split(called)).containsExactly(called);
     }
 
     private static CalendarEntry changed(Instant start, boolean cancelled) {

@@ -49,10 +49,10 @@ class InvitedFirmsTest {
     CommunityCalendar calendar;
 
     @Autowired
-    TestDoor door;
+    RecordingMailSender door;
 
     @Autowired
-    MailRounds rounds;
+    MailJob rounds;
 
     @Autowired
     TransactionTemplate transaction;
@@ -89,7 +89,7 @@ class InvitedFirmsTest {
 
         door.gone.clear();
         send(200, post(encounter + "/call-off"), "{\"data\":{\"grounds\":\"Se cayó el vuelo\"}}");
-        rounds.round();
+        rounds.run();
         assertThat(door.gone).noneMatch(it -> it.reader().email().equals(MAIL));
         assertThat(creation.waiting(stage)).contains("answer-invitation");
         assertThat(Answer.of(mvc, 200, get(link).accept(HTML))).contains("Se cayó el vuelo");
@@ -145,7 +145,7 @@ class InvitedFirmsTest {
     }
 
     private String mail() {
-        rounds.round();
+        rounds.run();
         return door.gone.stream()
                 .filter(it -> it.reader().email().equals(MAIL))
                 .findFirst()

@@ -36,10 +36,10 @@ class InvitedPeopleTest {
     As as;
 
     @Autowired
-    TestDoor door;
+    RecordingMailSender door;
 
     @Autowired
-    MailRounds rounds;
+    MailJob rounds;
 
     @Autowired
     ForgottenPassword forgotten;
@@ -140,7 +140,7 @@ class InvitedPeopleTest {
 
     /** The last one that went there. */
     private String link(String mail, String path) {
-        rounds.round();
+        rounds.run();
         String letter = door.gone.stream()
                 .filter(it -> it.reader().email().equals(mail))
                 .reduce((one, other) -> other)

@@ -93,7 +93,7 @@ class MailEncodingIT {
                 null);
         NotificationSettings settings =
                 new NotificationSettings(url, from, LocalTime.NOON, 1, Duration.ZERO, false, Duration.ZERO);
-        new SmtpDoor(sender, settings, new CommunityProfile("Comunidad", ZoneOffset.UTC), "", "")
+        new SmtpMailTransport(sender, settings, new CommunityProfile("Comunidad", ZoneOffset.UTC), "", "")
                 .send(mail, new Addressee(id, party.name(), party.address()), List.of());
     }
 

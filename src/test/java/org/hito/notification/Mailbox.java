@@ -11,14 +11,14 @@ import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Lets tests in other packages read the mail that a person receives. */
 @TestComponent
-@Import(TestDoor.class)
+@Import(RecordingMailSender.class)
 public class Mailbox {
 
-    private final TestDoor door;
-    private final MailRounds rounds;
+    private final RecordingMailSender door;
+    private final MailJob rounds;
     private final JdbcTemplate jdbc;
 
-    Mailbox(TestDoor door, MailRounds rounds, JdbcTemplate jdbc) {
+    Mailbox(RecordingMailSender door, MailJob rounds, JdbcTemplate jdbc) {
         this.door = door;
         this.rounds = rounds;
         this.jdbc = jdbc;
@@ -30,7 +30,7 @@ public class Mailbox {
 
     /** The plain texts of the mails to an address. Delivers all waiting mail first. */
     public List<String> to(String address) {
-        rounds.round();
+        rounds.run();
         return door.gone.stream()
                 .filter(it -> address.equals(it.reader().email()))
                 .map(it -> it.mail().plain())
@@ -41,7 +41,7 @@ public class Mailbox {
     public void rejectWaiting() {
         door.shut = Optional.of(new SendFailed(FailureReason.RECIPIENT_REJECTED, "550 No such user"));
         try {
-            rounds.round();
+            rounds.run();
         } finally {
             door.shut = Optional.empty();
         }
@@ -49,7 +49,7 @@ public class Mailbox {
 
     /** Delivers all waiting mail first. */
     public List<Mail> of(UUID person) {
-        rounds.round();
+        rounds.run();
         return door.to(person);
     }
 }

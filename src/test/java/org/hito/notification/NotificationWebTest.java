@@ -37,10 +37,10 @@ class NotificationWebTest {
     NotificationScene scene;
 
     @Autowired
-    TestDoor door;
+    RecordingMailSender door;
 
     @Autowired
-    MailRounds rounds;
+    MailJob rounds;
 
     @Autowired
     JdbcTemplate jdbc;
@@ -104,7 +104,7 @@ class NotificationWebTest {
         door.shut = Optional.of(new SendFailed(FailureReason.UNREACHABLE, "connection refused"));
         Council council = scene.council(2);
         scene.called(council, "M1 que nadie más lee");
-        rounds.round();
+        rounds.run();
 
         String standing = ok(get("/api/mail-queue").with(as.person("admin")));
         assertThat(JsonPath.<Integer>read(standing, "$.waiting")).isEqualTo(2);
@@ -119,7 +119,7 @@ class NotificationWebTest {
         door.shut = Optional.empty();
         List<String> tried = JsonPath.read(queue, "$.items[?(@.tries > 0)].id");
         ok(post("/api/mail-queue/mails/" + tried.get(0) + "/retry").with(as.person("admin")));
-        rounds.round();
+        rounds.run();
         assertThat(JsonPath.<Integer>read(ok(get("/api/mail-queue").with(as.person("admin"))), "$.sent"))
                 .isEqualTo(2);
         assertThat(status(
@@ -155,7 +155,7 @@ class NotificationWebTest {
         Council council = scene.council(2);
         UUID member = council.members().get(0);
         scene.called(council, "M1");
-        rounds.round();
+        rounds.run();
         String name = jdbc.queryForObject("SELECT username FROM person WHERE id = ?", String.class, member);
 
         String mine = ok(get("/api/me/mails?limit=1").with(as.person(name)));

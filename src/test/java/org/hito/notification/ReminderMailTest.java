@@ -25,10 +25,10 @@ class ReminderMailTest {
     InboxTasks tasks;
 
     @Autowired
-    TestDoor door;
+    RecordingMailSender door;
 
     @Autowired
-    MailRounds rounds;
+    MailJob rounds;
 
     @Autowired
     JdbcTemplate jdbc;
@@ -73,6 +73,6 @@ class ReminderMailTest {
             events.publishEvent(event);
             return event;
         });
-        rounds.round();
+        rounds.run();
     }
 }

@@ -57,10 +57,10 @@ class SignInByMailTest {
     Community community;
 
     @Autowired
-    TestDoor door;
+    RecordingMailSender door;
 
     @Autowired
-    MailRounds rounds;
+    MailJob rounds;
 
     @Autowired
     ForgottenPassword forgotten;
@@ -316,7 +316,7 @@ class SignInByMailTest {
     }
 
     private List<String> mails(UUID person) {
-        rounds.round();
+        rounds.run();
         return door.to(person).stream().map(Mail::plain).toList();
     }
 

@@ -92,7 +92,7 @@ class SmtpIT {
     NotificationScene scene;
 
     @Autowired
-    MailRounds rounds;
+    MailJob rounds;
 
     @Autowired
     ConveneSession convene;
@@ -110,10 +110,10 @@ class SmtpIT {
     MinutesList minutesList;
 
     @Autowired
-    Addressing addressing;
+    OutboxProcessor outboxProcessor;
 
     @Autowired
-    Courier courier;
+    MailDispatcher mailDispatcher;
 
     @Autowired
     MovableClock clock;
@@ -131,13 +131,13 @@ class SmtpIT {
     MailTable mails;
 
     @Autowired
-    Letters letters;
+    MailRenderer mailRenderer;
 
     @Autowired
     CommunityCalendar calendar;
 
     @Autowired
-    ObjectProvider<MailDoor> doors;
+    ObjectProvider<MailTransport> doors;
 
     @Autowired
     MinutesPdf minutesPdf;
@@ -167,7 +167,7 @@ class SmtpIT {
         GreenMail smtp = started();
         Council council = scene.council(1);
         Before before = scene.called(council, "M1 Añoranza");
-        rounds.round();
+        rounds.run();
 
         MimeMessage mail = only(smtp, council.members().get(0));
         UUID id = jdbc.queryForObject("SELECT id FROM notification_mail", UUID.class);
@@ -193,20 +193,20 @@ class SmtpIT {
         GreenMail smtp = started();
         CheckpointMails outside = new CheckpointMails(
                 mails,
-                letters,
+                mailRenderer,
                 calendar,
                 clock,
                 doors,
                 List.of("/mnt/copies", "https://copies.example/", "auditor@test.example"));
         outside.on(new CheckpointMade(7, clock.instant(), "ab12".repeat(16), List.of()));
         outside.on(new CheckpointMade(8, clock.instant(), "cd34".repeat(16), List.of()));
-        rounds.round();
+        rounds.run();
 
         assertThat(recipients(smtp)).containsExactly("auditor@test.example");
         assertThat(text(smtp.getReceivedMessages()[0])).contains("ab12".repeat(16), "hito.checkpoints.copies");
         clock.advance(Duration.ofDays(1));
         outside.on(new CheckpointMade(9, clock.instant(), "ef56".repeat(16), List.of()));
-        rounds.round();
+        rounds.run();
         assertThat(recipients(smtp)).hasSize(2);
     }
 
@@ -221,15 +221,15 @@ class SmtpIT {
         List<Future<?>> done = new ArrayList<>();
         for (int i = 0; i < 4; i++) {
             done.add(nodes.submit(() -> {
-                addressing.all();
-                courier.all();
+                outboxProcessor.processAll();
+                mailDispatcher.sendDue();
             }));
         }
         for (Future<?> one : done) {
             one.get();
         }
         nodes.shutdown();
-        rounds.round();
+        rounds.run();
 
         assertThat(ids(smtp)).hasSize(28).doesNotHaveDuplicates();
     }
@@ -238,9 +238,9 @@ class SmtpIT {
     void a_server_that_is_away_loses_nothing_and_harms_nothing(CapturedOutput output) throws Exception {
         Council council = scene.council(3);
         scene.called(council, "M1");
-        rounds.round();
+        rounds.run();
         clock.advance(Duration.ofMinutes(10));
-        rounds.round();
+        rounds.run();
 
         assertThat(jdbc.queryForList("SELECT state FROM notification_mail", String.class))
                 .containsExactly("WAITING", "WAITING", "WAITING");
@@ -249,7 +249,7 @@ class SmtpIT {
 
         GreenMail smtp = started();
         clock.advance(Duration.ofHours(2));
-        rounds.round();
+        rounds.run();
         assertThat(ids(smtp)).hasSize(3).doesNotHaveDuplicates();
     }
 
@@ -259,7 +259,7 @@ class SmtpIT {
         scene.called(council, "M1");
         try (ScriptedSmtp stubborn =
                 new ScriptedSmtp(PORT).replying("RCPT", "550 5.1.1 <member@test.example> unknown")) {
-            rounds.round();
+            rounds.run();
             assertThat(stubborn.messages()).isEmpty();
         }
         assertThat(jdbc.queryForObject("SELECT state FROM notification_mail", String.class))
@@ -275,9 +275,9 @@ class SmtpIT {
         scene.called(council, "M1");
         try (ScriptedSmtp stubborn =
                 new ScriptedSmtp(PORT).replying(ScriptedSmtp.END_OF_DATA, "554 5.7.1 looks like spam")) {
-            rounds.round();
+            rounds.run();
             clock.advance(Duration.ofHours(2));
-            rounds.round();
+            rounds.run();
             assertThat(stubborn.messages()).as("sent once and no more").hasSize(1);
         }
         assertThat(state()).isEqualTo("REFUSED");
@@ -290,16 +290,16 @@ class SmtpIT {
         Council council = scene.council(1);
         scene.called(council, "M1");
         try (ScriptedSmtp busy = new ScriptedSmtp(PORT).replying(ScriptedSmtp.END_OF_DATA, "451 4.3.2 later")) {
-            rounds.round();
+            rounds.run();
             Duration first = pause();
             clock.advance(first);
-            rounds.round();
+            rounds.run();
             assertThat(busy.messages()).hasSize(2);
             assertThat(pause()).isGreaterThan(first);
             assertThat(state()).isEqualTo("WAITING");
 
             clock.advance(Duration.ofDays(6));
-            rounds.round();
+            rounds.run();
         }
         assertThat(state()).isEqualTo("REFUSED");
     }
@@ -315,14 +315,14 @@ class SmtpIT {
             throws Exception {
         scene.called(scene.council(3), "M1");
         try (ScriptedSmtp rejecting = new ScriptedSmtp(PORT).replying(command, reply)) {
-            rounds.round();
+            rounds.run();
             assertThat(jdbc.queryForList("SELECT tries FROM notification_mail", Integer.class))
                     .as("the round ends at the first failure")
                     .containsExactlyInAnyOrder(1, 0, 0);
             assertThat(startPage("admin")).doesNotContain("/mail-queue?state=");
 
             clock.advance(Duration.ofDays(6));
-            courier.all();
+            mailDispatcher.sendDue();
         }
         assertThat(jdbc.queryForList("SELECT state FROM notification_mail", String.class))
                 .containsExactly("WAITING", "WAITING", "WAITING");
@@ -331,7 +331,7 @@ class SmtpIT {
 
         GreenMail smtp = started();
         clock.advance(Duration.ofHours(1));
-        courier.all();
+        mailDispatcher.sendDue();
         assertThat(ids(smtp)).hasSize(3).doesNotHaveDuplicates();
         assertThat(startPage("admin")).doesNotContain("/mail-queue?state=");
     }
@@ -441,13 +441,13 @@ class SmtpIT {
         scene.called(council, "M1");
         String first;
         try (ScriptedSmtp stubborn = new ScriptedSmtp(PORT).replying(ScriptedSmtp.END_OF_DATA, ScriptedSmtp.HANG_UP)) {
-            rounds.round();
+            rounds.run();
             assertThat(stubborn.messages()).hasSize(1);
             first = stubborn.messages().get(0);
         }
         GreenMail smtp = started();
         clock.advance(Duration.ofMinutes(10));
-        rounds.round();
+        rounds.run();
 
         String id = only(smtp, council.members().get(0)).getMessageID();
         assertThat(first).contains("Message-ID: " + id);
@@ -471,8 +471,8 @@ class SmtpIT {
                         "Por correo",
                         List.of(),
                         List.of(new ConveneSession.Plan.NewMatter("Sede de la feria", "Se pide decidirla")))));
-        rounds.round();
-        rounds.round();
+        rounds.run();
+        rounds.run();
 
         assertThat(recipients(smtp))
                 .as("all who were called, once each; the chair convened")
@@ -492,8 +492,8 @@ class SmtpIT {
                 .get(0)
                 .id());
         scene.run(chair, () -> runner.run(ApproveMinutes.class, Target.of(minutes)));
-        rounds.round();
-        rounds.round();
+        rounds.run();
+        rounds.run();
 
         List<String> asked = Arrays.stream(smtp.getReceivedMessages())
                 .map(SmtpIT::text)
@@ -525,11 +525,11 @@ class SmtpIT {
                 .id();
         scene.run(chair, () -> runner.run(ApproveMinutes.class, Target.of(id)));
         sign(secretary, id);
-        rounds.round();
+        rounds.run();
         smtp.purgeEmailFromAllMailboxes();
 
         sign(chair, id);
-        rounds.round();
+        rounds.run();
 
         assertThat(recipients(smtp))
                 .containsExactlyInAnyOrderElementsOf(addresses(List.of(

@@ -22,10 +22,10 @@ class TeamworkMailTest {
     CreationScene creation;
 
     @Autowired
-    TestDoor door;
+    RecordingMailSender door;
 
     @Autowired
-    MailRounds rounds;
+    MailJob rounds;
 
     @Autowired
     JdbcTemplate jdbc;
@@ -41,14 +41,14 @@ class TeamworkMailTest {
         CreationScene.Stage stage = creation.registered();
         UUID professional = creation.member(stage, "PROFESSIONAL");
         String task = creation.open(stage).get(0).id();
-        rounds.round();
+        rounds.run();
         jdbc.update("UPDATE person SET email = ? WHERE id = ?", NotificationScene.address(professional), professional);
 
         creation.as(stage.director(), () -> {
             handOver.execute(task, handOver.colleagues(task).get(0).username());
             return true;
         });
-        rounds.round();
+        rounds.run();
 
         assertThat(door.to(professional))
                 .filteredOn(it -> it.plain().contains("Se le asignó"))
@@ -69,7 +69,7 @@ class TeamworkMailTest {
                     new ColleaguesAddressed(event, stage.initiative(), both, "Ana Ruiz", "Cotizar", "/todos/1"));
             return true;
         });
-        rounds.round();
+        rounds.run();
 
         assertThat(door.to(stage.director()))
                 .filteredOn(it -> it.kind().equals("TEAMWORK"))

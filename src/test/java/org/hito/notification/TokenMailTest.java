@@ -40,16 +40,16 @@ class TokenMailTest {
     Tokens tokens;
 
     @Autowired
-    TokenExpiryKind expiry;
+    TokenExpiryNotification expiry;
 
     @Autowired
     AccountMail accountMail;
 
     @Autowired
-    MailRounds rounds;
+    MailJob rounds;
 
     @Autowired
-    TestDoor door;
+    RecordingMailSender door;
 
     @Autowired
     Clock clock;
@@ -71,7 +71,7 @@ class TokenMailTest {
 
         for (int run = 0; run < 2; run++) {
             expiry.warn();
-            rounds.round();
+            rounds.run();
         }
 
         assertThat(door.to(owner)).singleElement().satisfies(mail -> assertThat(mail.plain())
@@ -96,7 +96,7 @@ class TokenMailTest {
         token(account, "Gastos", 25, 5);
 
         expiry.warn();
-        rounds.round();
+        rounds.run();
 
         assertThat(door.to(administrator)).anyMatch(it -> it.plain().contains("/service-accounts/" + account));
         assertThat(notices(administrator)).contains("Gastos", "Contabilidad");
@@ -116,7 +116,7 @@ class TokenMailTest {
                     .andExpect(jsonPath("$.items[0].state").value("WAITING"))
                     .andExpect(jsonPath("$.items[0].text").value(""));
         }
-        rounds.round();
+        rounds.run();
         assertThat(door.to(owner)).anyMatch(it -> it.plain().contains("token=secret"));
     }
 

@@ -6,16 +6,16 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.notification.News;
-import org.hito.notification.NoticeKind;
-import org.hito.notification.Occasion;
+import org.hito.notification.NotificationContent;
+import org.hito.notification.NotificationKind;
+import org.hito.notification.OutboxEvent;
 import org.hito.notification.Outbox;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
 /** Notifies the previous assignee when a finding is reassigned. The new assignee gets its task. */
 @Component
-class FindingReassignedNotification implements NoticeKind {
+class FindingReassignedNotification implements NotificationKind {
 
     private final Outbox outbox;
     private final People people;
@@ -48,13 +48,13 @@ class FindingReassignedNotification implements NoticeKind {
     }
 
     @Override
-    public Optional<News> news(Occasion occasion) {
+    public Optional<NotificationContent> news(OutboxEvent outboxEvent) {
         return Optional.of(
-                News.of(Set.of(UUID.fromString(occasion.fact("from"))), "notification.finding", occasion.fact("path"))
-                        .with("title", occasion.fact("title"))
+                NotificationContent.of(Set.of(UUID.fromString(outboxEvent.fact("from"))), "notification.finding", outboxEvent.fact("path"))
+                        .with("title", outboxEvent.fact("title"))
                         .with(
                                 "to",
-                                people.find(UUID.fromString(occasion.fact("to")))
+                                people.find(UUID.fromString(outboxEvent.fact("to")))
                                         .map(PersonView::displayName)
                                         .orElse("")));
     }

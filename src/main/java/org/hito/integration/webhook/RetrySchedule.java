@@ -20,7 +20,7 @@ final class RetrySchedule {
     private RetrySchedule() {}
 
     /**
-     * The time that a {@code Retry-After} header names, in seconds or as a date. Null if it is malformed or has passed. The limit keeps a
+     * The time that a {@code MailBackoff-After} header names, in seconds or as a date. Null if it is malformed or has passed. The limit keeps a
      * mistaken value from stopping the webhook for good.
      */
     static @Nullable Instant retryAfter(String header, Instant now) {

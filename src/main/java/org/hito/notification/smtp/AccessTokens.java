@@ -97,7 +97,7 @@ final class AccessTokens {
     }
 
     private static SendFailed unreachable(Exception failure) {
-        return new SendFailed(FailureReason.TOKEN_UNREACHABLE, "Token endpoint: " + Masked.cause(failure));
+        return new SendFailed(FailureReason.TOKEN_UNREACHABLE, "Token endpoint: " + MailErrorText.cause(failure));
     }
 
     private static JsonNode json(String body) {

@@ -6,7 +6,7 @@ public class SendFailed extends RuntimeException {
     private final FailureReason reason;
 
     public SendFailed(FailureReason reason, String detail) {
-        super(Masked.text(detail));
+        super(MailErrorText.text(detail));
         this.reason = reason;
     }
 

@@ -49,7 +49,7 @@ final class SmtpReplies {
     /** @param reply the whole reply, beginning with its code */
     static FailureReason reason(Command command, int code, String reply) {
         // An address in the reply may contain any of the words that are searched for.
-        String text = Masked.text(reply);
+        String text = MailErrorText.text(reply);
         if (code < 400) {
             // The connection ended without a reply.
             return FailureReason.DEFERRED;

@@ -51,7 +51,7 @@ public final class SmtpSender {
         try {
             transport.sendMessage(message, message.getAllRecipients());
         } catch (MessagingException e) {
-            throw new SendFailed(sendFailure(e), Masked.cause(e));
+            throw new SendFailed(sendFailure(e), MailErrorText.cause(e));
         } finally {
             close(transport);
         }
@@ -68,12 +68,12 @@ public final class SmtpSender {
             return transport;
         } catch (AuthenticationFailedException e) {
             if (tokens == null) {
-                throw new SendFailed(FailureReason.PASSWORD_REJECTED, Masked.cause(e));
+                throw new SendFailed(FailureReason.PASSWORD_REJECTED, MailErrorText.cause(e));
             }
             tokens.discard();
-            throw new SendFailed(FailureReason.OAUTH2_REJECTED, Masked.cause(e));
+            throw new SendFailed(FailureReason.OAUTH2_REJECTED, MailErrorText.cause(e));
         } catch (MessagingException e) {
-            throw new SendFailed(connectFailure(e), Masked.cause(e));
+            throw new SendFailed(connectFailure(e), MailErrorText.cause(e));
         }
     }
 
@@ -115,7 +115,7 @@ public final class SmtpSender {
         try {
             transport.close();
         } catch (MessagingException e) {
-            LOG.debug("The mail server did not close the connection properly: {}", Masked.cause(e));
+            LOG.debug("The mail server did not close the connection properly: {}", MailErrorText.cause(e));
         }
     }
 }

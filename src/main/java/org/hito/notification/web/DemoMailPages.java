@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import org.hito.identity.DemoProfile;
 import org.hito.identity.People;
 import org.hito.notification.Mail;
-import org.hito.notification.MailReaders;
+import org.hito.notification.MailRecipients;
 import org.hito.notification.MyMails;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageLimit;
@@ -34,9 +34,9 @@ class DemoMailPages {
 
     private final MyMails mails;
     private final People people;
-    private final MailReaders readers;
+    private final MailRecipients readers;
 
-    DemoMailPages(MyMails mails, People people, MailReaders readers) {
+    DemoMailPages(MyMails mails, People people, MailRecipients readers) {
         this.mails = mails;
         this.people = people;
         this.readers = readers;

@@ -26,8 +26,8 @@ class MailQueueApi {
 
     @GetMapping
     @Operation(summary = "Read the status of the mail queue")
-    MailQueue.MailStanding standing() {
-        return queue.standing();
+    MailQueue.MailQueueStatus standing() {
+        return queue.status();
     }
 
     @GetMapping("/mails")

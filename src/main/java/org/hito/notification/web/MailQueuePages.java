@@ -43,7 +43,7 @@ class MailQueuePages {
     @GetMapping
     String show(@RequestParam @Nullable String state, @RequestParam @Nullable String after, Model model) {
         Mail.State asked = MailQueueApi.state(state);
-        model.addAttribute("standing", queue.standing());
+        model.addAttribute("standing", queue.status());
         model.addAttribute("page", queue.page(asked, after, PageLimit.DEFAULT));
         model.addAttribute("state", asked);
         model.addAttribute("states", List.of(Mail.State.values()));

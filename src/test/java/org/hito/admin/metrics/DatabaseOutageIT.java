@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 import org.camunda.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 import org.camunda.bpm.engine.impl.jobexecutor.JobExecutor;
 import org.camunda.bpm.engine.impl.jobexecutor.SequentialJobAcquisitionRunnable;
-import org.hito.notification.smtp.Masked;
+import org.hito.notification.smtp.MailErrorText;
 import org.hito.platform.database.DatabaseMonitor;
 import org.hito.testing.As;
 import org.hito.testing.Community;
@@ -133,7 +133,7 @@ class DatabaseOutageIT {
                 catchRuntimeException(() -> jdbc.sql("SELECT 1").query().singleValue());
         Logger job = LoggerFactory.getLogger(getClass());
         job.error("Job {} failed", "one", failure);
-        job.error("A round of mail failed: {}", Masked.cause(failure));
+        job.error("A round of mail failed: {}", MailErrorText.cause(failure));
         job.warn("Unrelated");
 
         assertThat(metric("hito_database_up")).isZero();

@@ -1,0 +1,97 @@
+package org.hito.notification;
+
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.hito.identity.People;
+import org.hito.identity.PersonView;
+import org.hito.initiative.DirectorChangeKind;
+import org.hito.initiative.DirectorChanged;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.Initiatives;
+import org.hito.platform.Actor;
+import org.hito.platform.CurrentActor;
+import org.hito.platform.web.Moments;
+import org.springframework.context.event.EventListener;
+import org.springframework.stereotype.Component;
+
+/** Notifies the director, the previous acting director and the person who directs an initiative from now on. */
+@Component
+class DirectorChangedNotification implements NotificationKind {
+
+    private final Outbox outbox;
+    private final Initiatives initiatives;
+    private final People people;
+    private final Moments moments;
+    private final CurrentActor currentActor;
+
+    DirectorChangedNotification(
+            Outbox outbox, Initiatives initiatives, People people, Moments moments, CurrentActor currentActor) {
+        this.outbox = outbox;
+        this.initiatives = initiatives;
+        this.people = people;
+        this.moments = moments;
+        this.currentActor = currentActor;
+    }
+
+    @Override
+    public String name() {
+        return "DIRECTION";
+    }
+
+    @Override
+    public int order() {
+        return 85;
+    }
+
+    @EventListener
+    void on(DirectorChanged event) {
+        Map<String, String> facts = new HashMap<>(Map.of(
+                "what", event.kind() == null ? "BACK" : event.kind().name(),
+                "from", (event.kind() == null ? event.from() : event.director()).toString(),
+                "directing", event.from().toString(),
+                "to", event.to().toString()));
+        if (event.until() != null) {
+            facts.put("until", event.until().toString());
+        }
+        // Users are not notified of their own actions, but everyone should get this mail, so it is queued as the system
+        // user.
+        currentActor.as(Actor.PROCESS, () -> {
+            outbox.put(this, event.initiative().toString(), facts);
+            return event;
+        });
+    }
+
+    @Override
+    public Optional<NotificationContent> news(OutboxEvent outboxEvent) {
+        UUID initiative = UUID.fromString(outboxEvent.subject());
+        UUID from = UUID.fromString(outboxEvent.fact("from"));
+        UUID to = UUID.fromString(outboxEvent.fact("to"));
+        // Mails that an earlier release queued lack this fact.
+        UUID directing = UUID.fromString(outboxEvent.facts().getOrDefault("directing", from.toString()));
+        String what = outboxEvent.fact("what");
+        // A director who has a successor may no longer see the initiative.
+        String path = what.equals(DirectorChangeKind.SUCCESSOR.name())
+                ? "/initiatives"
+                : "/initiatives/" + initiative + "/direction";
+        return Optional.of(NotificationContent.of(Set.copyOf(List.of(from, directing, to)), "notification.direction-" + what, path)
+                .with("from", name(from))
+                .with("to", name(to))
+                .with(
+                        "lastDay",
+                        Optional.ofNullable(outboxEvent.facts().get("until"))
+                                .map(it -> moments.day(LocalDate.parse(it)))
+                                .orElse(null))
+                .with(
+                        "initiative",
+                        initiatives.find(initiative).map(Initiative::name).orElse(null)));
+    }
+
+    private String name(UUID person) {
+        return people.find(person).map(PersonView::displayName).orElse("");
+    }
+}

@@ -1,0 +1,127 @@
+package org.hito.notification;
+
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.hito.council.round.SessionLookup;
+import org.hito.council.round.Round;
+import org.hito.council.round.RoundAccess;
+import org.hito.council.round.RoundAdjourned;
+import org.hito.council.round.RoundClosed;
+import org.hito.council.round.RoundLapsed;
+import org.hito.council.rule.Outcome;
+import org.hito.platform.web.Moments;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.context.event.EventListener;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+
+/** Notifies a body's members and the initiative's team when a round is decided, adjourned or lapses. */
+@Component
+class RoundClosedNotification implements NotificationKind {
+
+    private final Outbox outbox;
+    private final RoundNotificationContent rounds;
+    private final RecipientResolver recipientResolver;
+    private final Moments moments;
+    private final MessageSource texts;
+    private final SessionLookup sessionLookup;
+    private final RoundAccess access;
+
+    RoundClosedNotification(
+            Outbox outbox,
+            RoundNotificationContent rounds,
+            RecipientResolver recipientResolver,
+            Moments moments,
+            MessageSource texts,
+            SessionLookup sessionLookup,
+            RoundAccess access) {
+        this.outbox = outbox;
+        this.rounds = rounds;
+        this.recipientResolver = recipientResolver;
+        this.moments = moments;
+        this.texts = texts;
+        this.sessionLookup = sessionLookup;
+        this.access = access;
+    }
+
+    @Override
+    public String name() {
+        return "ROUND_CLOSED";
+    }
+
+    @Override
+    public int order() {
+        return 40;
+    }
+
+    @EventListener
+    void on(RoundClosed event) {
+        put(event.round(), event.item());
+    }
+
+    @EventListener
+    void on(RoundLapsed event) {
+        put(event.round(), event.item());
+    }
+
+    @EventListener
+    void on(RoundAdjourned event) {
+        put(event.round(), event.item());
+    }
+
+    private void put(UUID round, UUID item) {
+        outbox.put(this, round.toString(), Map.of("item", item.toString()));
+    }
+
+    @Override
+    public Optional<NotificationContent> news(OutboxEvent outboxEvent) {
+        return rounds.find(UUID.fromString(outboxEvent.fact("item")), UUID.fromString(outboxEvent.subject()))
+                .flatMap(this::contentOf);
+    }
+
+    private Optional<NotificationContent> contentOf(Round round) {
+        // Members attended the session and get its minutes, so they need no mail.
+        Set<UUID> members = RecipientResolver.roll(round);
+        Set<UUID> concerned = new HashSet<>(round.call().inSession() ? Set.of() : members);
+        if (round.item().initiative() != null) {
+            concerned.addAll(recipientResolver.team(round.item().initiative()));
+        }
+        if (access.isSubmittingAdministrator(round.item(), round.item().submitter())) {
+            concerned.add(round.item().submitter());
+        }
+        if (round.call().inSession()) {
+            concerned.removeAll(members);
+        }
+        Outcome outcome = round.end().outcome();
+        return switch (round.end().status().called(round.end().by())) {
+            case CLOSED ->
+                Optional.of(rounds.of(round, concerned, "notification.round-decided")
+                        .with("outcome", outcomeLabel(outcome))
+                        .with("conditions", conditions(round)));
+            case LAPSED -> Optional.of(rounds.of(round, concerned, "notification.round-lapsed"));
+            case HELD ->
+                sessionLookup.isOnAgenda(round.item().id())
+                        ? Optional.empty()
+                        : Optional.of(rounds.of(round, concerned, "notification.round-adjourned")
+                                .with(
+                                        "until",
+                                        round.end().until() == null
+                                                ? null
+                                                : moments.day(round.end().until())));
+            case OPEN, WITHDRAWN -> Optional.empty();
+        };
+    }
+
+    private @Nullable String outcomeLabel(@Nullable Outcome outcome) {
+        return outcome == null ? null : texts.getMessage("Outcome." + outcome, null, LocaleContextHolder.getLocale());
+    }
+
+    private static @Nullable String conditions(Round round) {
+        int conditions = round.conditions().size();
+        return conditions == 0 ? null : String.valueOf(conditions);
+    }
+}

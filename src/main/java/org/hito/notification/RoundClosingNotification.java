@@ -1,0 +1,97 @@
+package org.hito.notification;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.hito.council.upcoming.RoundsClosing;
+import org.hito.council.round.Round;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.WorkingDays;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
+
+/**
+ * Reminds members who have not voted that a round closes soon. Sent once per deadline, in the morning, the configured number
+ * of working days before it.
+ */
+@Component
+class RoundClosingNotification implements NotificationKind {
+
+    /** Longer than any run of days off. */
+    private static final Duration FARTHEST = Duration.ofDays(30);
+
+    private final Outbox outbox;
+    private final RoundNotificationContent rounds;
+    private final RoundsClosing closing;
+    private final WorkingDays days;
+    private final DailyMailSchedule morning;
+    private final NotificationSettings settings;
+    private final CommunityCalendar calendar;
+    private final Clock clock;
+
+    RoundClosingNotification(
+            Outbox outbox,
+            RoundNotificationContent rounds,
+            RoundsClosing closing,
+            WorkingDays days,
+            DailyMailSchedule morning,
+            NotificationSettings settings,
+            CommunityCalendar calendar,
+            Clock clock) {
+        this.outbox = outbox;
+        this.rounds = rounds;
+        this.closing = closing;
+        this.days = days;
+        this.morning = morning;
+        this.settings = settings;
+        this.calendar = calendar;
+        this.clock = clock;
+    }
+
+    @Override
+    public String name() {
+        return "ROUND_CLOSING";
+    }
+
+    @Override
+    public int order() {
+        return 30;
+    }
+
+    /** Running this again, or on another instance, creates no duplicates. */
+    @Override
+    @Transactional
+    public void remind() {
+        Instant now = clock.instant();
+        Instant morningOfToday = morning.last(now);
+        LocalDate today = calendar.dayOf(now);
+        if (!calendar.dayOf(morningOfToday).equals(today)) {
+            return;
+        }
+        closing.between(now, now.plus(FARTHEST)).stream()
+                .filter(it -> days.between(now, it.deadline()) <= settings.closingDays()
+                        && calendar.dayOf(it.openedAt()).isBefore(today)
+                        && rounds.atWork(it))
+                .forEach(this::put);
+    }
+
+    private void put(Round round) {
+        outbox.put(
+                this,
+                round.id().toString(),
+                Map.of("item", round.item().id().toString()),
+                name() + " " + round.id() + " " + round.deadline());
+    }
+
+    @Override
+    public Optional<NotificationContent> news(OutboxEvent outboxEvent) {
+        return rounds.find(UUID.fromString(outboxEvent.fact("item")), UUID.fromString(outboxEvent.subject()))
+                .filter(Round::open)
+                .map(round -> rounds.withDeadline(
+                        rounds.of(round, RecipientResolver.awaited(round), "notification.round-closing"), round));
+    }
+}

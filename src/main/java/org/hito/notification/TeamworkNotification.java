@@ -1,0 +1,65 @@
+package org.hito.notification;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.initiative.Initiatives;
+import org.hito.initiative.Team;
+import org.hito.workflow.teamwork.ColleaguesAddressed;
+import org.springframework.context.event.EventListener;
+import org.springframework.stereotype.Component;
+
+/** To-dos, mentions and changes of the team. Somebody who leaves the team before the mail is written does not get it. */
+@Component
+class TeamworkNotification implements NotificationKind {
+
+    private final Outbox outbox;
+    private final Team team;
+    private final Initiatives initiatives;
+
+    TeamworkNotification(Outbox outbox, Team team, Initiatives initiatives) {
+        this.outbox = outbox;
+        this.team = team;
+        this.initiatives = initiatives;
+    }
+
+    @Override
+    public String name() {
+        return "TEAMWORK";
+    }
+
+    @Override
+    public int order() {
+        return 95;
+    }
+
+    @EventListener
+    void on(ColleaguesAddressed event) {
+        outbox.put(
+                this,
+                UUID.randomUUID().toString(),
+                Map.of(
+                        "event", event.event(),
+                        "initiative", event.initiative().toString(),
+                        "to", event.recipients().stream().map(UUID::toString).collect(Collectors.joining(",")),
+                        "sender", event.sender(),
+                        "title", event.title(),
+                        "path", event.path()));
+    }
+
+    @Override
+    public Optional<NotificationContent> news(OutboxEvent outboxEvent) {
+        UUID initiative = UUID.fromString(outboxEvent.fact("initiative"));
+        Set<UUID> readers = Stream.of(outboxEvent.fact("to").split(","))
+                .map(UUID::fromString)
+                .filter(it -> team.has(initiative, it))
+                .collect(Collectors.toSet());
+        return Optional.of(NotificationContent.of(readers, "notification." + outboxEvent.fact("event"), outboxEvent.fact("path"))
+                .with("sender", outboxEvent.fact("sender"))
+                .with("title", outboxEvent.fact("title"))
+                .with("initiative", initiatives.get(initiative).name()));
+    }
+}

@@ -1,0 +1,105 @@
+package org.hito.notification;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.hito.identity.People;
+import org.hito.identity.PersonView;
+import org.hito.identity.Role;
+import org.hito.identity.Tokens;
+import org.hito.platform.scheduling.OnTheHour;
+import org.hito.platform.web.Moments;
+import org.hito.workflow.task.Notices;
+import org.springframework.context.event.EventListener;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Warns once that an API token will expire: its owner, or the administrators if it belongs to a service account. */
+@Component
+class TokenExpiryNotification implements NotificationKind {
+
+    private static final String NOTICE = "token.expiring";
+
+    private final Tokens tokens;
+    private final People people;
+    private final Outbox outbox;
+    private final Notices notices;
+    private final Moments moments;
+    private final TransactionTemplate transaction;
+
+    TokenExpiryNotification(
+            Tokens tokens,
+            People people,
+            Outbox outbox,
+            Notices notices,
+            Moments moments,
+            TransactionTemplate transaction) {
+        this.tokens = tokens;
+        this.people = people;
+        this.outbox = outbox;
+        this.notices = notices;
+        this.moments = moments;
+        this.transaction = transaction;
+    }
+
+    @Override
+    public String name() {
+        return "TOKEN";
+    }
+
+    @Override
+    public int order() {
+        return 200;
+    }
+
+    /** Does not use {@link #remind}, because the notification must also appear where no mail server is configured. */
+    @OnTheHour
+    void warn() {
+        transaction.executeWithoutResult(status -> tokens.claimExpiring().forEach(token -> {
+            String id = token.id().toString();
+            notices.putLatest(
+                    recipients(token).stream()
+                            .map(it -> Notices.key("person", it))
+                            .toList(),
+                    NOTICE,
+                    Map.of(
+                            "token",
+                            id,
+                            "name",
+                            token.label(),
+                            "owner",
+                            token.owner().name(),
+                            "until",
+                            token.expiresAt().toString()),
+                    path(token),
+                    token.expiresAt());
+            outbox.putForEveryone(this, id, Map.of());
+        }));
+    }
+
+    @EventListener
+    void on(Tokens.ExpiringTokenRevoked event) {
+        notices.withdraw(NOTICE, null, Map.of("token", event.id().toString()));
+    }
+
+    @Override
+    public Optional<NotificationContent> news(OutboxEvent outboxEvent) {
+        return tokens.find(UUID.fromString(outboxEvent.subject()))
+                .map(token -> NotificationContent.of(recipients(token), "notification.token", path(token))
+                        .with("name", token.label())
+                        .with("owner", token.owner().name())
+                        .with("expiry", moments.moment(token.expiresAt())));
+    }
+
+    private Set<UUID> recipients(Tokens.TokenSummary token) {
+        return token.owner().serviceAccount()
+                ? people.having(Role.ADMINISTRATOR).stream().map(PersonView::id).collect(Collectors.toSet())
+                : Set.of(token.owner().id());
+    }
+
+    private static String path(Tokens.TokenSummary token) {
+        return (token.owner().serviceAccount() ? token.owner().page() : "/me/tokens") + "#token-" + token.id();
+    }
+}

@@ -1,0 +1,140 @@
+package org.hito.notification;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.UUID;
+import org.hito.assurance.finding.FindingReassigned;
+import org.hito.creation.phase.CreationScene;
+import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.identity.People;
+import org.hito.initiative.DirectorChangeKind;
+import org.hito.initiative.DirectorHandover;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/**
+ * Checks that the previous and the new holder are notified by mail. For an initiative both are, even the one who made the
+ * change.
+ */
+@MailTest
+class DirectorChangeNotificationTest {
+
+    @Autowired
+    CreationScene creation;
+
+    @Autowired
+    DirectorHandover direction;
+
+    @Autowired
+    People people;
+
+    @Autowired
+    RecordingMailSender door;
+
+    @Autowired
+    MailJob rounds;
+
+    @Autowired
+    JdbcTemplate jdbc;
+
+    @Autowired
+    ApplicationEventPublisher events;
+
+    @Test
+    void both_are_told_until_when() {
+        Stage stage = creation.registered();
+        UUID other = creation.person("reemplazo", "PROFESSIONAL");
+        for (UUID person : List.of(stage.director(), other)) {
+            jdbc.update("UPDATE person SET email = ? WHERE id = ?", NotificationScene.address(person), person);
+        }
+        creation.as(
+                stage.director(),
+                () -> creation.inTransaction(() -> {
+                    direction.nameActingDirector(stage.initiative(), other, LocalDate.of(2190, 3, 12), "Una licencia");
+                    return true;
+                }));
+
+        rounds.run();
+
+        for (UUID person : List.of(stage.director(), other)) {
+            assertThat(door.to(person))
+                    .filteredOn(it -> it.kind().equals("DIRECTION"))
+                    .singleElement()
+                    .satisfies(it -> assertThat(it.plain())
+                            .contains("reemplaza a", "12 mar 2190", "/initiatives/" + stage.initiative()));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SUCCESSOR, false, sucede a", "SUCCESSOR, true, sucede a", "STAND_IN, false, reemplaza a"})
+    void the_director_and_the_stand_in_are_both_notified_of_the_next_change(
+            DirectorChangeKind kind, boolean standInStays, String verb) {
+        Stage stage = creation.registered();
+        UUID standIn = creation.person("reemplazo", "PROFESSIONAL");
+        UUID next = standInStays ? standIn : creation.person("siguiente", "PROFESSIONAL");
+        List<UUID> all = List.of(stage.director(), standIn, next);
+        for (UUID person : all) {
+            jdbc.update("UPDATE person SET email = ? WHERE id = ?", NotificationScene.address(person), person);
+        }
+        creation.as(
+                stage.director(),
+                () -> creation.inTransaction(() -> {
+                    direction.nameActingDirector(stage.initiative(), standIn, LocalDate.of(2190, 3, 12), "Una licencia");
+                    return true;
+                }));
+        rounds.run();
+
+        creation.as(
+                stage.director(),
+                () -> creation.inTransaction(() -> {
+                    if (kind == DirectorChangeKind.SUCCESSOR) {
+                        direction.nameSuccessor(stage.initiative(), next, "Una renuncia");
+                    } else {
+                        direction.nameActingDirector(stage.initiative(), next, LocalDate.of(2190, 4, 12), "Otra licencia");
+                    }
+                    return true;
+                }));
+        rounds.run();
+
+        String sentence = name(next) + " " + verb + " " + name(stage.director());
+        for (UUID person : all) {
+            assertThat(door.to(person))
+                    .filteredOn(it -> it.kind().equals("DIRECTION"))
+                    .anySatisfy(it -> assertThat(it.plain()).containsIgnoringWhitespaces(sentence));
+        }
+    }
+
+    private String name(UUID person) {
+        return people.find(person).orElseThrow().displayName();
+    }
+
+    @Test
+    void whoever_answered_a_finding_is_told_that_somebody_else_does() {
+        UUID before = creation.person("antes", "PROFESSIONAL");
+        UUID now = creation.person("ahora", "PROFESSIONAL");
+        for (UUID person : List.of(before, now)) {
+            jdbc.update("UPDATE person SET email = ? WHERE id = ?", NotificationScene.address(person), person);
+        }
+        UUID finding = UUID.randomUUID();
+        creation.as(
+                creation.person("auditora", "AUDITOR"),
+                () -> creation.inTransaction(() -> {
+                    events.publishEvent(new FindingReassigned(finding, "Falta un recibo", before, now, true));
+                    return true;
+                }));
+
+        rounds.run();
+
+        assertThat(door.to(before))
+                .filteredOn(it -> it.kind().equals("FINDING"))
+                .singleElement()
+                .satisfies(it -> assertThat(it.plain()).contains("Falta un recibo", "/findings/" + finding));
+        assertThat(door.to(now)).noneMatch(it -> it.kind().equals("FINDING"));
+    }
+}

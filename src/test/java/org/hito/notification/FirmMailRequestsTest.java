@@ -1,0 +1,448 @@
+package org.hito.notification;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.delete;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
+
+import com.jayway.jsonpath.JsonPath;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.UUID;
+import org.hito.audit.RecordCheck;
+import org.hito.creation.phase.CreationScene;
+import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.firms.question.OutcomeQuestionScheduler;
+import org.hito.firms.reminder.PaymentReminderScheduler;
+import org.hito.firms.service.ServiceLine;
+import org.hito.organisation.register.ActorFacts;
+import org.hito.organisation.register.ActorKind;
+import org.hito.organisation.register.ActorRegister;
+import org.hito.platform.MovableClock;
+import org.hito.testing.Answer;
+import org.hito.testing.As;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.test.web.servlet.MockMvc;
+import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Checks that firms are asked by mail if a contact has consented, can answer without signing in, and are phoned otherwise. */
+@MailTest
+class FirmMailRequestsTest {
+
+    private static final String HTML = "text/html";
+
+    @Autowired
+    MockMvc mvc;
+
+    @Autowired
+    RecordCheck records;
+
+    @Autowired
+    As as;
+
+    @Autowired
+    CreationScene creation;
+
+    @Autowired
+    ActorRegister register;
+
+    @Autowired
+    RecordingMailSender door;
+
+    @Autowired
+    MailJob rounds;
+
+    @Autowired
+    OutcomeQuestionScheduler due;
+
+    @Autowired
+    PaymentReminderScheduler reminders;
+
+    @Autowired
+    MovableClock clock;
+
+    @Autowired
+    TransactionTemplate transaction;
+
+    private Stage stage;
+    private String needs;
+
+    @BeforeEach
+    void begin() {
+        stage = creation.registered();
+        needs = "/api/initiatives/" + stage.initiative() + "/needs";
+        door.gone.clear();
+    }
+
+    @Test
+    void a_firm_says_what_it_needs_at_an_address_that_opens_nothing_else() {
+        String firm = firm();
+        contact(firm, "NEWS", "noticias@ejemplo.org");
+        contact(firm, "SERVICES", "gerencia@ejemplo.org");
+
+        send(201, post(needs + "/questions"), asked(firm));
+        send(409, post(needs + "/questions"), asked(firm));
+        String link = link("gerencia@ejemplo.org");
+        String shown = Answer.of(mvc, 200, get(link).accept(HTML));
+        assertThat(shown).contains("¿Qué necesita, o qué frena a la empresa?").doesNotContain(">Empresa<");
+        assertThat(items(needs)).isEmpty();
+
+        assertThat(Answer.of(mvc, 422, post(link).param("what", "").accept(HTML)))
+                .contains("form-errors");
+        Answer.of(mvc, 302, post(link).param("what", "Vender en Panamá").accept(HTML));
+        assertThat(Answer.of(mvc, 200, get(link + "?told=true").accept(HTML)))
+                .contains("Gracias", "Reportar otra necesidad");
+        assertThat(JsonPath.<List<String>>read(send(200, get(needs), null), "$.items[*].source"))
+                .containsExactly("FIRM");
+        assertThat(items(needs + "/questions")).isEmpty();
+
+        Answer.of(mvc, 200, post(link + "/stop").accept(HTML));
+        Answer.of(mvc, 404, get(link).accept(HTML));
+        assertThat(send(200, get("/api/actors/" + firm + "/contacts"), null)).doesNotContain("gerencia@ejemplo.org");
+    }
+
+    @Test
+    void the_address_that_takes_a_consent_back_never_ends() {
+        String firm = firm();
+        contact(firm, "SERVICES", "taller@ejemplo.org");
+        send(201, post(needs + "/questions"), asked(firm));
+        String consent = address("taller@ejemplo.org", "/consents/");
+        clock.advance(Duration.ofDays(400));
+
+        assertThat(Answer.of(mvc, 200, get(consent).accept(HTML)))
+                .contains("15 ene 2026", "Servicios para su empresa", "Dejar de recibir correos");
+        Answer.of(mvc, 302, post(consent + "/stop").accept(HTML));
+
+        assertThat(Answer.of(mvc, 200, get(consent).accept(HTML)))
+                .contains("Ya no le escribimos")
+                .doesNotContain("Dejar de recibir correos");
+        assertThat(send(200, get("/api/actors/" + firm + "/contacts"), null)).doesNotContain("taller@ejemplo.org");
+        Answer.of(mvc, 404, get("/consents/otra").accept(HTML));
+    }
+
+    @Test
+    void a_question_that_was_taken_back_opens_nothing() {
+        String firm = firm();
+        contact(firm, "SERVICES", "compras@ejemplo.org");
+        String question = JsonPath.read(send(201, post(needs + "/questions"), asked(firm)), "$.id");
+        String link = link("compras@ejemplo.org");
+
+        send(204, delete(needs + "/questions/" + question), null);
+
+        Answer.of(mvc, 404, get(link).accept(HTML));
+        send(409, delete(needs + "/questions/" + question), null);
+    }
+
+    @Test
+    void nobody_is_asked_for_an_answer_that_nobody_would_read() {
+        String firm = firm();
+        contact(firm, "SERVICES", "ventas@ejemplo.org");
+        send(201, post(needs + "/questions"), asked(firm));
+        String link = link("ventas@ejemplo.org");
+
+        send(200, post("/api/initiatives/" + stage.initiative() + "/withdraw"), "{\"grounds\":\"Nadie la sostiene\"}");
+
+        assertThat(Answer.of(mvc, 200, get(link).accept(HTML)))
+                .contains("terminó", "cámara de comercio")
+                .doesNotContain("name=\"what\"");
+        Answer.of(mvc, 302, post(link).param("what", "Vender en Panamá").accept(HTML));
+        assertThat(items(needs)).isEmpty();
+    }
+
+    @Test
+    void what_an_answer_brought_is_asked_once_by_mail_and_told_once() {
+        String firm = firm();
+        contact(firm, "SERVICES", "planta@ejemplo.org");
+        String need = answered(firm);
+        String answer = link("planta@ejemplo.org");
+        assertThat(Answer.of(mvc, 200, get(answer).accept(HTML)))
+                .contains("Exportar", "Un curso en marzo", "¿Qué necesita, o qué frena a la empresa?");
+        Answer.of(mvc, 302, post(answer).param("what", "Otro curso").accept(HTML));
+        assertThat(items(needs)).hasSize(2);
+        assertThat(items(needs + "/questions")).isEmpty();
+        door.gone.clear();
+        due.sendDueQuestions();
+        rounds.run();
+        assertThat(letters()).isEmpty();
+
+        clock.advance(Duration.ofDays(100));
+        due.sendDueQuestions();
+        due.sendDueQuestions();
+        String link = link("planta@ejemplo.org");
+        assertThat(letters()).hasSize(1);
+        assertThat(Answer.of(mvc, 200, get(link).accept(HTML)))
+                .contains("Exportar", "Un curso en marzo", "¿Cuánto ganó o ahorró la empresa con esto?");
+        assertThat(send(200, get(need), null)).contains("\"outcome\":null");
+
+        Answer.of(mvc, 422, post(link).param("gained", "mucho").accept(HTML));
+        var told = post(link).param("gained", "1.500.000").param("content", "DISCONTENT");
+        Answer.of(mvc, 302, told.accept(HTML));
+
+        String known = send(200, get(need), null);
+        assertThat(JsonPath.<Integer>read(known, "$.answer.outcome.gained")).isEqualTo(1_500_000);
+        Answer.of(
+                mvc,
+                409,
+                post(link).param("gained", "0").param("content", "CONTENT").accept(HTML));
+        assertThat(Answer.of(mvc, 200, get(link).accept(HTML)))
+                .contains("Gracias")
+                .doesNotContain("name=\"gained\"");
+        send(409, post(need + "/outcome"), "{\"data\":{\"gained\":1,\"content\":\"CONTENT\"}}");
+    }
+
+    @Test
+    void where_nobody_agreed_to_mail_somebody_of_the_team_calls() {
+        String firm = firm();
+        contact(firm, "NEWS", "otra@ejemplo.org");
+        String need = answered(firm);
+        clock.advance(Duration.ofDays(100));
+
+        due.sendDueQuestions();
+        send(201, post(needs + "/questions"), asked(firm));
+        rounds.run();
+        assertThat(letters()).isEmpty();
+        assertThat(creation.waiting(stage)).contains("record-need", "record-outcome");
+
+        creation.workOn(stage, "record-need");
+        assertThat(items(needs)).hasSize(2);
+        send(200, post(need + "/outcome"), "{\"data\":{\"gained\":0,\"content\":\"CONTENT\"}}");
+        assertThat(creation.waiting(stage)).doesNotContain("record-need", "record-outcome");
+    }
+
+    @Test
+    void a_firm_is_reminded_of_what_it_owes_and_says_when_it_pays() {
+        String firm = firm();
+        String charge = owed(firm);
+        String path = "/api/charges/" + charge;
+        send(201, post(path + "/reminders"), null);
+        assertThat(creation.waiting(stage)).contains("tell-payment");
+        send(409, post(path + "/reminders"), null);
+        creation.workOn(stage, "tell-payment");
+        assertThat(JsonPath.<List<String>>read(send(200, get(path), null), "$.changes[*].kind"))
+                .containsExactly("PROMISED");
+
+        contact(firm, "SERVICES", "pagos@ejemplo.org");
+        send(201, post(path + "/reminders"), null);
+        String link = link("pagos@ejemplo.org");
+        assertThat(Answer.of(mvc, 200, get(link).accept(HTML))).contains("Diagnóstico", "1.000 COP");
+        Answer.of(mvc, 422, post(link).param("payOn", "").accept(HTML));
+        Answer.of(
+                mvc,
+                302,
+                post(link)
+                        .param("payOn", "2026-09-01")
+                        .param("words", "En dos partes")
+                        .accept(HTML));
+        assertThat(records.on(path.replace("/api", ""))).isEmpty();
+        assertThat(JsonPath.<String>read(send(200, get(path), null), "$.changes[0].promisedFor"))
+                .isEqualTo("2026-09-01");
+
+        send(201, post(path + "/reminders"), null);
+        send(200, post(path + "/write-off"), "{\"data\":{\"grounds\":\"La empresa cerró\"}}");
+        assertThat(items(needs + "/questions")).isEmpty();
+        send(409, post(path + "/reminders"), null);
+    }
+
+    @Test
+    void it_is_reminded_by_itself_before_the_last_day_and_after_it() {
+        String firm = firm();
+        contact(firm, "SERVICES", "caja@ejemplo.org");
+        LocalDate today = LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC);
+        String charge = owed(firm, today.minusDays(1), today.plusDays(30));
+        String called = owed(firm(), today.minusDays(1), today.plusDays(30));
+        reminders.remind();
+        assertThat(reminded(charge)).isEmpty();
+
+        clock.advance(Duration.ofDays(26));
+        reminders.remind();
+        reminders.remind();
+        link("caja@ejemplo.org");
+        assertThat(letters()).singleElement().extracting(Mail::plain).asString().contains("El plazo de pago vence el");
+        assertThat(reminded(charge)).containsExactly("MAIL");
+        assertThat(reminded(called)).containsExactly("CALL");
+        assertThat(Answer.of(mvc, 200, get("/charges/" + charge).with(as.visitor(stage.director()))))
+                .contains("Recordatorios", "Se le escribió");
+
+        clock.advance(Duration.ofDays(20));
+        send(200, post("/api/initiatives/" + stage.initiative() + "/hold"), "{\"grounds\":\"Cambio de gobierno\"}");
+        reminders.remind();
+        assertThat(reminded(charge)).containsExactly("MAIL");
+        send(200, post("/api/initiatives/" + stage.initiative() + "/resume"), "{\"grounds\":\"Sigue\"}");
+        door.gone.clear();
+        reminders.remind();
+        clock.advance(Duration.ofDays(20));
+        reminders.remind();
+        link("caja@ejemplo.org");
+        assertThat(letters()).singleElement().extracting(Mail::plain).asString().contains("El plazo de pago venció el");
+        assertThat(reminded(charge)).containsExactly("MAIL", "MAIL");
+        assertThat(reminded(called)).as("somebody has the task to call").containsExactly("CALL");
+    }
+
+    @Test
+    void anAnnulledNeedTakesItsQuestionsAlong() {
+        String firm = firm();
+        contact(firm, "SERVICES", "bodega@ejemplo.org");
+        List<String> both = List.of(answered(firm), answered(firm()));
+        String link = link("bodega@ejemplo.org");
+        door.gone.clear();
+        clock.advance(Duration.ofDays(100));
+        due.sendDueQuestions();
+        assertThat(creation.waiting(stage)).contains("record-outcome");
+
+        both.forEach(it ->
+                send(200, post(it.replace("/needs/", "/records/need/") + "/annul"), "{\"grounds\":\"Repetida\"}"));
+        rounds.run();
+
+        assertThat(letters()).isEmpty();
+        Answer.of(mvc, 404, get(link).accept(HTML));
+        assertThat(items(needs + "/questions")).isEmpty();
+        assertThat(creation.waiting(stage)).doesNotContain("record-outcome");
+        assertThat(records.findAll()).isEmpty();
+    }
+
+    @Test
+    void firmsThatWereInvitedByMailAreNotifiedBeforeAnEventIsAnnulled() {
+        contact(firm(), "PARTICIPATION", "feria@ejemplo.org");
+        String event = JsonPath.read(
+                send(
+                        201,
+                        post("/api/initiatives/" + stage.initiative() + "/encounters"),
+                        """
+                        {"data":{"kind":"FAIR","name":"Feria","purpose":"Vender","firstDay":"%s","place":"Plaza",
+                        "agenda":"Citas","guests":"ALL"}}
+                        """
+                                .formatted(LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC)
+                                        .plusDays(9))),
+                "$.id");
+        String annul = "/api/records/event/" + event + "/annul";
+
+        send(409, post(annul), "{\"grounds\":\"Repetido\"}");
+        send(200, post("/api/encounters/" + event + "/call-off"), "{\"data\":{\"grounds\":\"Se convocó dos veces\"}}");
+        rounds.run();
+        send(200, post(annul), "{\"grounds\":\"Repetido\"}");
+
+        assertThat(records.findAll()).isEmpty();
+    }
+
+    private List<String> reminded(String charge) {
+        return JsonPath.read(send(200, get("/api/charges/" + charge), null), "$.reminders[*].by");
+    }
+
+    private String owed(String firm) {
+        return owed(firm, LocalDate.of(2026, 1, 12), LocalDate.of(2026, 2, 11));
+    }
+
+    /** What the firm owes for a service, by the id of the delivery. */
+    private String owed(String firm, LocalDate day, LocalDate payBy) {
+        String service = JsonPath.read(
+                send(
+                        201,
+                        post("/api/services"),
+                        """
+                        {"data":{"initiative":"%s","name":"Diagnóstico %s","line":"%s","charging":"CHARGED","description":"Dos días",
+                        "price":1000,"currency":"COP"}}
+                        """
+                                .formatted(stage.initiative(), UUID.randomUUID(), ServiceLine.values()[0])),
+                "$.id");
+        return JsonPath.read(
+                send(
+                        201,
+                        post("/api/service-deliveries"),
+                        """
+                        {"data":{"service":"%s","firm":"%s","day":"%s","payBy":"%s","notes":"Informe"}}
+                        """
+                                .formatted(service, firm, day, payBy)),
+                "$.id");
+    }
+
+    /** An answered need of the firm, of which it is asked in three months; gives its path. */
+    private String answered(String firm) {
+        String service = JsonPath.read(
+                send(
+                        201,
+                        post("/api/services"),
+                        """
+                        {"data":{"initiative":"%s","name":"Curso %s","line":"%s","charging":"FREE","description":"Tres días"}}
+                        """
+                                .formatted(stage.initiative(), UUID.randomUUID(), ServiceLine.values()[0])),
+                "$.id");
+        String need = "/api/needs/"
+                + JsonPath.read(
+                        send(
+                                201,
+                                post(needs),
+                                """
+                                {"data":{"firm":"%s","what":"Exportar","source":"VISIT","saidOn":"2026-01-10"}}
+                                """
+                                        .formatted(firm)),
+                        "$.id");
+        String form = send(200, get("/api/forms/answer-need?about=" + need.substring(need.lastIndexOf('/') + 1)), null);
+        send(
+                200,
+                post(need + "/answer"),
+                """
+                {"data":{"answer":"SERVICE","service":"%s","words":"Un curso en marzo","askOn":"%s"}}
+                """
+                        .formatted(service, JsonPath.<String>read(form, "$.data.askOn")));
+        return need;
+    }
+
+    /** What has gone to people without an account. */
+    private List<Mail> letters() {
+        return door.gone.stream()
+                .map(RecordingMailSender.Gone::mail)
+                .filter(it -> it.contact() != null)
+                .toList();
+    }
+
+    /** The address in the mail that has gone to this contact. */
+    private String link(String address) {
+        return address(address, "/firms/");
+    }
+
+    private String address(String address, String path) {
+        rounds.run();
+        String plain = door.gone.stream()
+                .filter(it -> it.reader().email().equals(address))
+                .findFirst()
+                .orElseThrow()
+                .mail()
+                .plain();
+        return plain.substring(plain.indexOf(path)).lines().findFirst().orElseThrow();
+    }
+
+    private String firm() {
+        String name = "Telares " + UUID.randomUUID();
+        transaction.executeWithoutResult(
+                status -> register.tell(stage.initiative(), List.of(ActorFacts.named(name, ActorKind.FIRM))));
+        return register.meant(stage.initiative(), name).orElseThrow().toString();
+    }
+
+    private void contact(String firm, String purpose, String mail) {
+        send(
+                201,
+                post("/api/actors/" + firm + "/contacts"),
+                """
+                {"data":{"name":"Ana Luz","mail":"%s","purpose":"%s","obtained":"IN_WRITING","consentedOn":"2026-01-15","consented":true}}
+                """
+                        .formatted(mail, purpose));
+    }
+
+    private static String asked(String firm) {
+        return "{\"firm\":\"" + firm + "\"}";
+    }
+
+    private List<Object> items(String path) {
+        return JsonPath.read(send(200, get(path), null), "$.items");
+    }
+
+    private String send(int status, MockHttpServletRequestBuilder request, @Nullable String json) {
+        return Answer.of(mvc, status, request.with(as.person(stage.director())), json);
+    }
+}
