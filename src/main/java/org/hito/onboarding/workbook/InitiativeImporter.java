@@ -42,7 +42,7 @@ public class InitiativeImporter implements Importer {
 
     private final ImportInitiativeCommand start;
     private final ImportNameWarnings known;
-    private final ArrivalExample example;
+    private final InitiativeImportExample example;
     private final FormCommands forms;
     private final FormTextSource formTexts;
     private final StartDrafts drafts;
@@ -54,7 +54,7 @@ public class InitiativeImporter implements Importer {
     InitiativeImporter(
             ImportInitiativeCommand start,
             ImportNameWarnings known,
-            ArrivalExample example,
+            InitiativeImportExample example,
             FormCommands forms,
             FormTextSource formTexts,
             StartDrafts drafts,
@@ -117,7 +117,7 @@ public class InitiativeImporter implements Importer {
     }
 
     /** The answers to the form. The sheets of the past are not read. */
-    public ReadSheets read(Mapping mapping) {
+    public ParsedSheets read(Mapping mapping) {
         WorkbookReport report = report(mapping);
         ObjectNode data = answers(mapping, report);
         known.otherNames(data).forEach(it -> report.warn("TAX_ID_OF_OTHER_NAME", it));
@@ -178,7 +178,7 @@ public class InitiativeImporter implements Importer {
         if (!fitsForm(upload)) {
             return false;
         }
-        ReadSheets read = read(upload.mapping());
+        ParsedSheets read = read(upload.mapping());
         if (!upload.mapping().settled() || !read.faults().isEmpty()) {
             return false;
         }

@@ -36,7 +36,7 @@ final class WorkbookAnswers {
     private record Origin(SheetPart part, int index, String sheet, int row, @Nullable CellAnswer answer) {}
 
     private final InitiativeSchema schema;
-    private final ArrivalExample example;
+    private final InitiativeImportExample example;
     private final WorkbookReport report;
     private final MultiValueMap<String, String> parameters = new LinkedMultiValueMap<>();
     private final Map<String, String> sheetOfPart = new HashMap<>();
@@ -45,7 +45,7 @@ final class WorkbookAnswers {
     private final List<MappedSheet> sheets;
     private final boolean wholeExample;
 
-    WorkbookAnswers(List<MappedSheet> sheets, InitiativeSchema schema, ArrivalExample example, WorkbookReport report) {
+    WorkbookAnswers(List<MappedSheet> sheets, InitiativeSchema schema, InitiativeImportExample example, WorkbookReport report) {
         this.sheets = sheets;
         this.schema = schema;
         this.example = example;

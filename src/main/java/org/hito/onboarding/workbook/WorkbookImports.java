@@ -36,7 +36,7 @@ public class WorkbookImports {
     private record Recorded(UUID initiative, List<ImportItem> items, List<String> decisions) {}
 
     /** @param recorded null if the workbook has errors */
-    private record Run(ReadSheets read, @Nullable Recorded recorded) {}
+    private record Run(ParsedSheets read, @Nullable Recorded recorded) {}
 
     private final InitiativeImporter importer;
     private final PastRecorder past;
@@ -85,7 +85,7 @@ public class WorkbookImports {
     private WorkbookPreview preview(Upload upload, ImportProgress.Task progress) {
         return dryRuns.run(() -> {
             Run run = run(upload, progress);
-            ReadSheets read = run.read();
+            ParsedSheets read = run.read();
             Recorded recorded = run.recorded();
             return new WorkbookPreview(
                     upload.id(),

@@ -20,7 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
 public record WorkbookPreview(
         UUID id,
         ObjectNode data,
-        List<ReadSheets.Fault> faults,
+        List<ParsedSheets.Fault> faults,
         List<ProblemGroup> problems,
         List<ImportWarning> warnings,
         List<String> decisions,

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hito.onboarding.past.PastFindings;
-import org.hito.onboarding.workbook.ReadSheets.Fault;
+import org.hito.onboarding.workbook.ParsedSheets.Fault;
 import org.hito.spreadsheet.mapping.ImportWarning;
 import org.hito.spreadsheet.mapping.MappedSheet;
 import org.hito.spreadsheet.mapping.Mapping;
@@ -100,11 +100,11 @@ final class WorkbookReport implements PastFindings {
         remarks.add(Remark.of(code, Message.text(text)));
     }
 
-    ReadSheets result(ObjectNode data) {
+    ParsedSheets result(ObjectNode data) {
         Stream<Remark> notes = notedRows.entrySet().stream().map(it -> remark(it.getKey(), it.getValue()));
         List<ImportWarning> warnings =
                 Stream.concat(remarks.stream(), notes).map(it -> it.in(texts)).toList();
-        return new ReadSheets(data, faults, unused, ProblemGroup.of(occurrences.stream()), warnings);
+        return new ParsedSheets(data, faults, unused, ProblemGroup.of(occurrences.stream()), warnings);
     }
 
     private static Remark remark(Subject subject, List<Integer> rows) {

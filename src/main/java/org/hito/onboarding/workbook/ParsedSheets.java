@@ -16,7 +16,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param warnings every assumption, and everything that was not used
  */
 @Schema(name = "ReadSheets")
-public record ReadSheets(
+public record ParsedSheets(
         ObjectNode data,
         List<Fault> faults,
         List<String> unused,

@@ -6,9 +6,9 @@ import java.io.IOException;
 import java.util.List;
 import org.hito.command.NotACommand;
 import org.hito.creation.importing.ImportInitiativeCommand;
-import org.hito.onboarding.workbook.ArrivalTemplate;
+import org.hito.onboarding.workbook.InitiativeImportTemplate;
 import org.hito.onboarding.workbook.InitiativeImporter;
-import org.hito.onboarding.workbook.ReadSheets;
+import org.hito.onboarding.workbook.ParsedSheets;
 import org.hito.platform.past.TodayOnly;
 import org.hito.spreadsheet.upload.ImportOptions;
 import org.hito.spreadsheet.upload.Imports;
@@ -29,21 +29,21 @@ import org.springframework.web.multipart.MultipartFile;
 
 /** The pages for uploading the workbook that imports an initiative, and for downloading its template. */
 @Controller
-class ArrivalSheetPages {
+class InitiativeImportUploadPages {
 
     private static final String WORKBOOK = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
 
     private final InitiativeImporter importer;
     private final Imports imports;
     private final UploadForm uploadForm;
-    private final ArrivalTemplate template;
+    private final InitiativeImportTemplate template;
     private final FormCommands forms;
 
-    ArrivalSheetPages(
+    InitiativeImportUploadPages(
             InitiativeImporter importer,
             Imports imports,
             UploadForm uploadForm,
-            ArrivalTemplate template,
+            InitiativeImportTemplate template,
             FormCommands forms) {
         this.importer = importer;
         this.imports = imports;
@@ -76,7 +76,7 @@ class ArrivalSheetPages {
             description =
                     "Returns data for the form `bring-in-initiative` and any problems. Changes nothing. To import projects,"
                             + " indicators, plans and money too, use `/api/workbook-imports`.")
-    ReadSheets preview(@RequestParam List<MultipartFile> file, @ParameterObject @ModelAttribute ImportOptions options) {
+    ParsedSheets preview(@RequestParam List<MultipartFile> file, @ParameterObject @ModelAttribute ImportOptions options) {
         return importer.read(imports.read(importer.authorisedFormSchema(), UploadedFile.of(file), options.toAnswers()));
     }
 

@@ -24,7 +24,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Writes the workbook template for importing an initiative. It contains a fictitious example to overwrite. */
 @Component
-public class ArrivalTemplate {
+public class InitiativeImportTemplate {
 
     private static final int WIDE = 30;
     private static final List<AccountingField> LEDGER_COLUMNS = List.of(
@@ -41,11 +41,11 @@ public class ArrivalTemplate {
             AccountingField.BUDGET_LINE,
             AccountingField.CATEGORY);
 
-    private final ArrivalExample example;
+    private final InitiativeImportExample example;
     private final MessageSource texts;
     private final FormCommands forms;
 
-    ArrivalTemplate(ArrivalExample example, MessageSource texts, FormCommands forms) {
+    InitiativeImportTemplate(InitiativeImportExample example, MessageSource texts, FormCommands forms) {
         this.example = example;
         this.texts = texts;
         this.forms = forms;
@@ -74,7 +74,7 @@ public class ArrivalTemplate {
             headings(
                     workbook.newWorksheet(text("ledger.title")),
                     LEDGER_COLUMNS.stream().map(it -> Message.of(it).in(texts)).toList());
-            words(workbook.newWorksheet(text("creation.arrival.sheet.words")), choices(parts));
+            writeOptions(workbook.newWorksheet(text("creation.arrival.sheet.words")), choices(parts));
         }
     }
 
@@ -144,7 +144,7 @@ public class ArrivalTemplate {
         return options.stream().map(it -> Message.of(it).in(texts)).toList();
     }
 
-    private static void words(Worksheet sheet, Map<String, List<String>> choices) {
+    private static void writeOptions(Worksheet sheet, Map<String, List<String>> choices) {
         headings(sheet, List.copyOf(choices.keySet()));
         int column = 0;
         for (List<String> options : choices.values()) {

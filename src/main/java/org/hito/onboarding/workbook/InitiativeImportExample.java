@@ -24,7 +24,7 @@ import tools.jackson.databind.node.ObjectNode;
  * as not being real data.
  */
 @Component
-class ArrivalExample {
+class InitiativeImportExample {
 
     private static final String FILE = "arrival/example.json";
 
@@ -39,7 +39,7 @@ class ArrivalExample {
     private final ObjectNode earlier;
     private final Set<String> invented = new HashSet<>();
 
-    ArrivalExample(CommunityCalendar calendar, JsonMapper json) {
+    InitiativeImportExample(CommunityCalendar calendar, JsonMapper json) {
         this.calendar = calendar;
         this.told = load(json, FILE);
         this.earlier = load(json, EARLIER);
