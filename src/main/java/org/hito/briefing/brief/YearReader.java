@@ -14,7 +14,7 @@ import org.hito.council.item.ItemKind;
 import org.hito.council.round.RoundAccess;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.year.VisibleYears;
-import org.hito.operation.year.YearPaper;
+import org.hito.operation.year.YearDocument;
 import org.hito.operation.year.YearView;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
@@ -43,8 +43,8 @@ class YearReader implements SubmissionReader {
     @Override
     public Optional<Facts> read(Item item, UUID initiative) {
         return years.of(initiative).stream()
-                .filter(year ->
-                        item.papers().stream().anyMatch(it -> it.href().contains("/years/" + year.number() + "/")))
+                .filter(operatingYear ->
+                        item.papers().stream().anyMatch(it -> it.href().contains("/years/" + operatingYear.number() + "/")))
                 .findFirst()
                 .map(years::papers)
                 .flatMap(all -> all.stream()
@@ -53,13 +53,13 @@ class YearReader implements SubmissionReader {
                         .map(it -> facts(it, all)));
     }
 
-    private Facts facts(YearPaper paper, List<YearPaper> all) {
+    private Facts facts(YearDocument paper, List<YearDocument> all) {
         YearView year = view(paper);
-        List<YearPaper> sameKind =
+        List<YearDocument> sameKind =
                 all.stream().filter(it -> it.kind() == paper.kind()).toList();
         Previous previous = sameKind.stream()
                 .filter(it -> it.item() != null && it.number() < paper.number())
-                .max(Comparator.comparingInt(YearPaper::number))
+                .max(Comparator.comparingInt(YearDocument::number))
                 .map(it -> new Previous(
                         Objects.requireNonNull(it.item()), values(year).changesSince(values(view(it))), List.of()))
                 .filter(it -> rounds.mayReadDocuments(it.item()))
@@ -76,13 +76,13 @@ class YearReader implements SubmissionReader {
                 previous);
     }
 
-    private List<Line> risks(YearView year, YearPaper.Kind kind) {
+    private List<Line> risks(YearView year, YearDocument.Kind kind) {
         return Stream.concat(
                         year.factors().stream()
                                 .filter(it -> it.rating().equals("POOR"))
                                 .map(it -> Line.of(texts.get("operation.factor." + it.factor()), it.evidence())),
                         year.actions().stream()
-                                .filter(it -> kind == YearPaper.Kind.REPORT && !it.done())
+                                .filter(it -> kind == YearDocument.Kind.REPORT && !it.done())
                                 .map(it -> Line.of(texts.get("brief.unfinished", it.progress()), it.name())))
                 .toList();
     }
@@ -123,7 +123,7 @@ class YearReader implements SubmissionReader {
         return values;
     }
 
-    private YearView view(YearPaper paper) {
+    private YearView view(YearDocument paper) {
         return json.readValue(paper.content(), YearView.class);
     }
 }

@@ -150,7 +150,7 @@ class PointDocuments {
         return withAnnexes(request, dossierPdf.print(initiative, dossier), annexes);
     }
 
-    private List<PackDocument> year(Request request, VisibleYears.Frozen paper) throws IOException {
+    private List<PackDocument> year(Request request, VisibleYears.FrozenDocument paper) throws IOException {
         return paper.intact()
                 ? request.included(printer.print(request.session(), "year", request.name(), paper.year()))
                 : request.linked(Omission.CHANGED);

@@ -13,7 +13,7 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Phase;
 import org.hito.operation.plan.YearAction;
-import org.hito.operation.year.Year;
+import org.hito.operation.year.OperatingYear;
 import org.hito.project.register.RunningProject;
 import org.hito.results.reading.ReadIndicator;
 import org.hito.results.reading.Reading;
@@ -118,15 +118,15 @@ final class AlertFinder {
 
     private void checkYearTask(OverdueTask task) {
         if (facts.year() != null) {
-            Year year = facts.year().year();
+            OperatingYear operatingYear = facts.year().year();
             addIfPast(
                     task.signal(),
                     task.due(),
                     ReadRule.YEAR,
                     facts.yearUrl(),
-                    String.valueOf(year.number()),
-                    year.nextPeriod().number(),
-                    year.periods());
+                    String.valueOf(operatingYear.number()),
+                    operatingYear.nextPeriod().number(),
+                    operatingYear.periods());
         }
     }
 

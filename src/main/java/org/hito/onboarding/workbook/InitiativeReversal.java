@@ -8,7 +8,7 @@ import org.hito.annulment.batch.ImportItem;
 import org.hito.annulment.batch.ImportReversal;
 import org.hito.annulment.batch.KeptReason;
 import org.hito.annulment.batch.UnchangedRecords;
-import org.hito.operation.year.Years;
+import org.hito.operation.year.OperatingYearRepository;
 import org.hito.project.register.Projects;
 import org.hito.results.indicator.Indicators;
 import org.springframework.stereotype.Component;
@@ -22,13 +22,13 @@ class InitiativeReversal implements ImportReversal {
     private final UnchangedRecords unchanged;
     private final Projects projects;
     private final Indicators indicators;
-    private final Years years;
+    private final OperatingYearRepository operatingYearRepository;
 
-    InitiativeReversal(UnchangedRecords unchanged, Projects projects, Indicators indicators, Years years) {
+    InitiativeReversal(UnchangedRecords unchanged, Projects projects, Indicators indicators, OperatingYearRepository operatingYearRepository) {
         this.unchanged = unchanged;
         this.projects = projects;
         this.indicators = indicators;
-        this.years = years;
+        this.operatingYearRepository = operatingYearRepository;
     }
 
     @Override
@@ -41,7 +41,7 @@ class InitiativeReversal implements ImportReversal {
         UUID id = items.get(0).record();
         boolean used = !projects.names(id).isEmpty()
                 || !indicators.all(id).isEmpty()
-                || years.of(id).stream().anyMatch(it -> it.approvedAt() != null || it.goal() != null);
+                || operatingYearRepository.of(id).stream().anyMatch(it -> it.approvedAt() != null || it.goal() != null);
         return used ? Map.of(id, KeptReason.USED) : unchanged.annul(items, grounds);
     }
 

@@ -48,7 +48,7 @@ class Members {
     }
 
     /** The organisation's current member id, following any merge. */
-    UUID today(Map<UUID, String> members, UUID organisation) {
+    UUID currentId(Map<UUID, String> members, UUID organisation) {
         return members.containsKey(organisation)
                 ? organisation
                 : organisations.mergedInto(organisation).orElse(organisation);
@@ -56,7 +56,7 @@ class Members {
 
     /** The organisation's current name, even if it no longer participates. */
     String name(Map<UUID, String> members, UUID organisation) {
-        UUID today = today(members, organisation);
+        UUID today = currentId(members, organisation);
         String name = members.get(today);
         return name == null ? organisations.known(today).name() : name;
     }

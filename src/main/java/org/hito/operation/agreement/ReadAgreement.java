@@ -32,7 +32,7 @@ public class ReadAgreement implements OverviewFollowUps {
 
     private static final int NAMED = 3;
 
-    private final Agreements agreements;
+    private final AgreementTable agreementTable;
     private final Members members;
     private final Initiatives initiatives;
     private final InitiativeAccess access;
@@ -41,14 +41,14 @@ public class ReadAgreement implements OverviewFollowUps {
     private final Commands commands;
 
     ReadAgreement(
-            Agreements agreements,
+            AgreementTable agreementTable,
             Members members,
             Initiatives initiatives,
             InitiativeAccess access,
             People people,
             MessageSource messages,
             Commands commands) {
-        this.agreements = agreements;
+        this.agreementTable = agreementTable;
         this.members = members;
         this.initiatives = initiatives;
         this.access = access;
@@ -66,7 +66,7 @@ public class ReadAgreement implements OverviewFollowUps {
         Initiative initiative = initiatives.get(id);
         Set<UUID> mine = members.of(id, people.current().id());
         boolean sees = access.seesMoreThanName(initiative);
-        Optional<Agreement> text = agreements.last(id);
+        Optional<Agreement> text = agreementTable.last(id);
         if (!sees && (mine.isEmpty() || text.isEmpty())) {
             throw new NotFound("problem.initiative-not-found");
         }
@@ -75,8 +75,8 @@ public class ReadAgreement implements OverviewFollowUps {
         if (!sees) {
             all.keySet().retainAll(mine);
         }
-        List<Signature> signatures = agreements.signatures(id).stream()
-                .filter(it -> sees || mine.contains(members.today(all, it.organisation())))
+        List<Signature> signatures = agreementTable.signatures(id).stream()
+                .filter(it -> sees || mine.contains(members.currentId(all, it.organisation())))
                 .toList();
         return new AgreementView(
                 id,
@@ -126,7 +126,7 @@ public class ReadAgreement implements OverviewFollowUps {
         }
         Set<UUID> signed = signatures.stream()
                 .filter(it -> it.version() == text.get().version())
-                .map(it -> members.today(all, it.organisation()))
+                .map(it -> members.currentId(all, it.organisation()))
                 .collect(Collectors.toSet());
         return all.keySet().stream().filter(it -> !signed.contains(it)).toList();
     }
@@ -134,14 +134,14 @@ public class ReadAgreement implements OverviewFollowUps {
     /** The same with their names, for the form that records a signature. */
     Map<UUID, String> missing(UUID id) {
         Map<UUID, String> all = members.of(id);
-        all.keySet().retainAll(missing(all, agreements.last(id), agreements.signatures(id)));
+        all.keySet().retainAll(missing(all, agreementTable.last(id), agreementTable.signatures(id)));
         return all;
     }
 
     @Override
     public List<Line> beside(Initiative initiative) {
         String path = "/initiatives/" + initiative.id() + "/agreement";
-        if (agreements.last(initiative.id()).isEmpty()) {
+        if (agreementTable.last(initiative.id()).isEmpty()) {
             return initiative.milestone(Phase.STRUCTURING).status().approved()
                     ? List.of(new Line(text("agreement.title"), text("agreement.unwritten"), path))
                     : List.of();

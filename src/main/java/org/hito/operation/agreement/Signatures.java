@@ -16,14 +16,14 @@ import org.springframework.stereotype.Component;
 @Component
 class Signatures {
 
-    private final Agreements agreements;
+    private final AgreementTable agreementTable;
     private final Members members;
     private final People people;
     private final AuditLog auditLog;
     private final Clock clock;
 
-    Signatures(Agreements agreements, Members members, People people, AuditLog auditLog, Clock clock) {
-        this.agreements = agreements;
+    Signatures(AgreementTable agreementTable, Members members, People people, AuditLog auditLog, Clock clock) {
+        this.agreementTable = agreementTable;
         this.members = members;
         this.people = people;
         this.auditLog = auditLog;
@@ -39,8 +39,8 @@ class Signatures {
             List<String> evidence,
             Map<String, String> hashes) {
         Agreement text =
-                agreements.last(initiative).orElseThrow(() -> StateMoved.slip("problem.agreement-nobody-missing"));
-        agreements.add(new Signature(
+                agreementTable.last(initiative).orElseThrow(() -> StateMoved.slip("problem.agreement-nobody-missing"));
+        agreementTable.add(new Signature(
                 UUID.randomUUID(),
                 initiative,
                 text.version(),

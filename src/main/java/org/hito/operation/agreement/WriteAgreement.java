@@ -37,10 +37,10 @@ import tools.jackson.databind.json.JsonMapper;
 public class WriteAgreement
         implements FormCommand<Initiative, None>, ApiView<Initiative, AgreementView>, Edit<Initiative> {
 
-    private final Agreements agreements;
+    private final AgreementTable agreementTable;
     private final TeamAccess team;
     private final People people;
-    private final TellSigners signers;
+    private final AgreementSignerNotifier signers;
     private final AuditLog auditLog;
     private final MessageSource messages;
     private final JsonMapper json;
@@ -48,16 +48,16 @@ public class WriteAgreement
     private final ReadAgreement read;
 
     WriteAgreement(
-            Agreements agreements,
+            AgreementTable agreementTable,
             TeamAccess team,
             People people,
-            TellSigners signers,
+            AgreementSignerNotifier signers,
             AuditLog auditLog,
             MessageSource messages,
             JsonMapper json,
             Clock clock,
             ReadAgreement read) {
-        this.agreements = agreements;
+        this.agreementTable = agreementTable;
         this.team = team;
         this.people = people;
         this.signers = signers;
@@ -80,7 +80,7 @@ public class WriteAgreement
 
     @Override
     public boolean isStored(Initiative initiative) {
-        return agreements.last(initiative.id()).isPresent();
+        return agreementTable.last(initiative.id()).isPresent();
     }
 
     @Override
@@ -89,7 +89,7 @@ public class WriteAgreement
         return FormPrefill.of(json.createObjectNode()
                 .put(
                         "text",
-                        agreements
+                        agreementTable
                                 .last(initiative)
                                 .map(Agreement::text)
                                 .orElseGet(() -> messages.getMessage(
@@ -100,17 +100,17 @@ public class WriteAgreement
     public None execute(Initiative subject, FormInput input) {
         UUID initiative = subject.id();
         String text = input.validate(WriteAgreementForm.class).text();
-        Optional<Agreement> before = agreements.last(initiative);
+        Optional<Agreement> before = agreementTable.last(initiative);
         if (before.filter(it -> it.text().equals(text)).isPresent()) {
             throw StateMoved.slip("problem.agreement-same");
         }
         int version = before.map(Agreement::version).orElse(0) + 1;
-        agreements.add(new Agreement(initiative, version, text, people.current().id(), clock.instant()));
+        agreementTable.add(new Agreement(initiative, version, text, people.current().id(), clock.instant()));
         auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "operation.agreement-written")
                 .with("version", version)
                 .with("text", text)
                 .reference(input.form().reference()));
-        signers.tell(initiative);
+        signers.notifySigners(initiative);
         return None.NONE;
     }
 

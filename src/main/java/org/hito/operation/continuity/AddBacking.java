@@ -19,13 +19,13 @@ import org.springframework.http.HttpStatus;
         operation = "continuity_add",
         status = HttpStatus.CREATED,
         customPage = true)
-public class AddBacking implements InputCommand<Initiative, SentBacking, Backing> {
+public class AddBacking implements InputCommand<Initiative, BackingRequest, Backing> {
 
     private static final int MAX_NAME = 200;
 
-    private final PrepareEnds ends;
+    private final BackingPreparations ends;
 
-    AddBacking(PrepareEnds ends) {
+    AddBacking(BackingPreparations ends) {
         this.ends = ends;
     }
 
@@ -35,7 +35,7 @@ public class AddBacking implements InputCommand<Initiative, SentBacking, Backing
     }
 
     @Override
-    public Backing execute(Initiative initiative, SentBacking input, InputCheck check) {
+    public Backing execute(Initiative initiative, BackingRequest input, InputCheck check) {
         Optional<Backing.Kind> kind = Arrays.stream(Backing.Kind.values())
                 .filter(it -> it.name().equals(input.kind()))
                 .findFirst();

@@ -28,7 +28,7 @@ public record Backing(
     }
 
     /** A derived backing without its own row. Its id is stable until its name or last day changes. */
-    static Backing known(UUID initiative, Kind kind, String name, LocalDate ends) {
+    static Backing derived(UUID initiative, Kind kind, String name, LocalDate ends) {
         String told = initiative + " " + kind + " " + name + " " + ends;
         return new Backing(
                 UUID.nameUUIDFromBytes(told.getBytes(StandardCharsets.UTF_8)),
@@ -42,7 +42,7 @@ public record Backing(
 
     /** Whether somebody entered it by hand. The ids of the others are derived from their names. */
     public boolean added() {
-        return !id.equals(known(initiative, kind, name, ends).id);
+        return !id.equals(derived(initiative, kind, name, ends).id);
     }
 
     Backing prepared(String how, Instant at) {

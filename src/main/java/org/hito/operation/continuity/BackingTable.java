@@ -63,7 +63,7 @@ class BackingTable {
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    void keep(Backing it, UUID toldBy) {
+    void store(Backing it, UUID toldBy) {
         jdbc.sql(
                         """
                         INSERT INTO operation_backing (id, initiative, kind, name, ends, prepared, prepared_at, told_by)

@@ -26,10 +26,10 @@ class Backings {
     private final BackingTable table;
     private final GovernmentTermsSetting terms;
     private final CommunityCalendar calendar;
-    private final MonthsAhead months;
+    private final BackingLeadTimeSetting months;
 
     /** @param months how many months before its end a backing needs a preparation */
-    Backings(BackingTable table, GovernmentTermsSetting terms, CommunityCalendar calendar, MonthsAhead months) {
+    Backings(BackingTable table, GovernmentTermsSetting terms, CommunityCalendar calendar, BackingLeadTimeSetting months) {
         this.table = table;
         this.terms = terms;
         this.calendar = calendar;
@@ -49,7 +49,7 @@ class Backings {
     }
 
     /** The names of stored backings. A derived backing has a name only while its initiative still has it. */
-    Map<UUID, String> told(Collection<UUID> ids) {
+    Map<UUID, String> storedNames(Collection<UUID> ids) {
         return table.names(ids);
     }
 
@@ -59,7 +59,7 @@ class Backings {
                 .path("policies")
                 .valueStream()
                 .filter(it -> it.path("validUntil").isNumber())
-                .map(it -> Backing.known(
+                .map(it -> Backing.derived(
                         initiative, Kind.POLICY, it.path("name").asString(), lastDay(it.path("validUntil"))));
     }
 
@@ -69,7 +69,7 @@ class Backings {
 
     private Stream<Backing> governments(Initiative initiative) {
         return terms.current().in(initiative.territory()).stream()
-                .map(it -> Backing.known(initiative.id(), Kind.GOVERNMENT, it.government(), it.next(calendar.today())));
+                .map(it -> Backing.derived(initiative.id(), Kind.GOVERNMENT, it.government(), it.next(calendar.today())));
     }
 
     /** Whether it ends soon and has no preparation yet. One that has already ended is no longer due. */

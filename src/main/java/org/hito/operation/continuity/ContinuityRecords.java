@@ -35,7 +35,7 @@ class ContinuityRecords implements RecordDeclaration {
     /** A backing that comes from phase I or from a setting is corrected there. */
     @Bean
     static RowCorrections backingRegister(
-            Registers registers, Initiatives initiatives, PrepareEnds ends, BackingTable table, ComingEnds coming) {
+            Registers registers, Initiatives initiatives, BackingPreparations ends, BackingTable table, ExpiringBackings coming) {
         return registers
                 .corrections("backing")
                 .titledBy("it.name")
@@ -45,6 +45,6 @@ class ContinuityRecords implements RecordDeclaration {
                                 table.of(List.of(row.initiative())).stream()
                                         .anyMatch(it -> it.id().equals(row.id()) && !it.added()),
                                 () -> new StateMoved("problem.backing-derived")))
-                .beforeAnnul(row -> coming.overtaken(row.id()));
+                .beforeAnnul(row -> coming.cancelTask(row.id()));
     }
 }

@@ -23,7 +23,7 @@ import org.hito.platform.Permission;
         operation = "continuity_prepare",
         customPage = true)
 public class PrepareBackingEnd
-        implements InputCommand<PrepareBackingEnd.Subject, SentPreparation, Backing>,
+        implements InputCommand<PrepareBackingEnd.Subject, BackingPreparationRequest, Backing>,
                 SubjectLoader<PrepareBackingEnd.Subject>,
                 InlineEdit<PrepareBackingEnd.Subject> {
 
@@ -32,11 +32,11 @@ public class PrepareBackingEnd
     private static final String NOT_FOUND = "problem.backing-not-found";
     private static final int MAX_PREPARATION = 2_000;
 
-    private final PrepareEnds ends;
+    private final BackingPreparations ends;
     private final Backings backings;
     private final InitiativeAccess access;
 
-    PrepareBackingEnd(PrepareEnds ends, Backings backings, InitiativeAccess access) {
+    PrepareBackingEnd(BackingPreparations ends, Backings backings, InitiativeAccess access) {
         this.ends = ends;
         this.backings = backings;
         this.access = access;
@@ -77,7 +77,7 @@ public class PrepareBackingEnd
     }
 
     @Override
-    public Backing execute(Subject subject, SentPreparation input, InputCheck check) {
+    public Backing execute(Subject subject, BackingPreparationRequest input, InputCheck check) {
         String preparation = check.text("prepared", input.prepared(), MAX_PREPARATION);
         check.validate();
         return ends.prepare(subject.backing(), preparation);

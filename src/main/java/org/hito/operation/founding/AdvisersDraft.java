@@ -50,7 +50,7 @@ public class AdvisersDraft {
     private final Design design;
     private final Team team;
     private final People people;
-    private final SeatsToName toName;
+    private final SeatPlaceholders toName;
 
     AdvisersDraft(
             Initiatives initiatives,
@@ -59,7 +59,7 @@ public class AdvisersDraft {
             Design design,
             Team team,
             People people,
-            SeatsToName toName) {
+            SeatPlaceholders toName) {
         this.initiatives = initiatives;
         this.bodies = bodies;
         this.firms = firms;
@@ -86,7 +86,7 @@ public class AdvisersDraft {
         return of(id).places().stream()
                 .filter(it -> it.firm() != null
                         && !it.holder().isEmpty()
-                        && !toName.nobody(it.holder())
+                        && !toName.isPlaceholder(it.holder())
                         && !known.contains(FirmsOfCluster.plain(it.holder())))
                 .map(Place::holder)
                 .distinct()

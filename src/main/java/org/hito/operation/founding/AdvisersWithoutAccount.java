@@ -68,7 +68,7 @@ class AdvisersWithoutAccount implements AwaitedActs {
                 .filter(it -> draft.of(it.id()).places().stream()
                         .anyMatch(place -> event.person().equals(place.person())))
                 .flatMap(it -> foundings.of(it.id(), Founded.ADVISERS).stream())
-                .forEach(open::again);
+                .forEach(open::reopen);
     }
 
     /** The initiatives that completed the task to name advisers and still have vacant seats. */

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param things empty until its council has approved the design
  */
-public record FoundingView(UUID initiative, List<Thing> things) {
+public record FoundingView(UUID initiative, List<FoundingItem> things) {
 
     /**
      * @param told the status text, in the reader's language
@@ -20,7 +20,7 @@ public record FoundingView(UUID initiative, List<Thing> things) {
      * @param may {@code take-up} if the reader may reopen the task
      */
     @Schema(name = "Thing")
-    public record Thing(
+    public record FoundingItem(
             Founded thing,
             boolean founded,
             String told,

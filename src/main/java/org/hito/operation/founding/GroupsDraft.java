@@ -13,11 +13,11 @@ public class GroupsDraft {
 
     public record Proposed(String theme, String purpose, UUID member) {}
 
-    private final FoundedSoFar soFar;
+    private final FoundingProgress soFar;
     private final Initiatives initiatives;
     private final MessageSource messages;
 
-    GroupsDraft(FoundedSoFar soFar, Initiatives initiatives, MessageSource messages) {
+    GroupsDraft(FoundingProgress soFar, Initiatives initiatives, MessageSource messages) {
         this.soFar = soFar;
         this.initiatives = initiatives;
         this.messages = messages;
@@ -25,7 +25,7 @@ public class GroupsDraft {
 
     public List<Proposed> of(UUID initiative) {
         UUID director = initiatives.get(initiative).director();
-        return soFar.groupsToCome(initiative).stream()
+        return soFar.unformedGroups(initiative).stream()
                 .map(it -> new Proposed(it.theme(), purpose(it), director))
                 .toList();
     }

@@ -28,7 +28,7 @@ import org.springframework.transaction.annotation.Transactional;
 public class OpenFoundings {
 
     private final Foundings foundings;
-    private final FoundedSoFar soFar;
+    private final FoundingProgress soFar;
     private final Initiatives initiatives;
     private final InboxTasks tasks;
     private final Processes processes;
@@ -37,7 +37,7 @@ public class OpenFoundings {
 
     OpenFoundings(
             Foundings foundings,
-            FoundedSoFar soFar,
+            FoundingProgress soFar,
             Initiatives initiatives,
             InboxTasks tasks,
             Processes processes,
@@ -60,7 +60,7 @@ public class OpenFoundings {
     void execute(UUID id) {
         Initiative initiative = initiatives.get(id);
         for (Founded thing : Founded.values()) {
-            boolean there = soFar.there(initiative, thing);
+            boolean there = soFar.exists(initiative, thing);
             Founding founding =
                     new Founding(UUID.randomUUID(), id, thing, clock.instant(), there ? clock.instant() : null);
             if (foundings.add(founding) && !there) {
@@ -70,7 +70,7 @@ public class OpenFoundings {
     }
 
     /** Reopens a founding, to complete it or to appoint a new director. */
-    void again(Founding founding) {
+    void reopen(Founding founding) {
         String key = founding.id().toString();
         if (foundings.reopen(founding.id(), clock.instant())
                 && !tasks.isOpen(key, FoundingModel.TASKS)
@@ -94,7 +94,7 @@ public class OpenFoundings {
     @EventListener
     public void on(DirectorChanged event) {
         if (event.kind() == DirectorChangeKind.SUCCESSOR) {
-            foundings.of(event.initiative(), Founded.DIRECTION).ifPresent(this::again);
+            foundings.of(event.initiative(), Founded.DIRECTION).ifPresent(this::reopen);
         }
     }
 

@@ -32,10 +32,10 @@ public class ReadFoundings implements OverviewFollowUps {
 
     private final InitiativeAccess access;
     private final Foundings foundings;
-    private final FoundedSoFar soFar;
+    private final FoundingProgress soFar;
     private final AdvisersDraft draft;
     private final Appointments appointments;
-    private final ProfileWords profile;
+    private final DirectorProfileLabels profile;
     private final WorkingGroups groups;
     private final MyTasks tasks;
     private final People people;
@@ -46,10 +46,10 @@ public class ReadFoundings implements OverviewFollowUps {
     ReadFoundings(
             InitiativeAccess access,
             Foundings foundings,
-            FoundedSoFar soFar,
+            FoundingProgress soFar,
             AdvisersDraft draft,
             Appointments appointments,
-            ProfileWords profile,
+            DirectorProfileLabels profile,
             WorkingGroups groups,
             MyTasks tasks,
             People people,
@@ -80,16 +80,16 @@ public class ReadFoundings implements OverviewFollowUps {
                 foundings.of(id).stream().map(it -> thing(initiative, it, mine)).toList());
     }
 
-    private FoundingView.Thing thing(Initiative initiative, Founding founding, Map<String, String> mine) {
-        boolean there = soFar.there(initiative, founding.thing());
+    private FoundingView.FoundingItem thing(Initiative initiative, Founding founding, Map<String, String> mine) {
+        boolean there = soFar.exists(initiative, founding.thing());
         List<String> details = details(initiative, founding.thing());
-        return new FoundingView.Thing(
+        return new FoundingView.FoundingItem(
                 founding.thing(),
                 there,
-                told(initiative, founding.thing(), there, details.size()),
+                statusText(initiative, founding.thing(), there, details.size()),
                 details,
                 mine.get(TASKS.get(founding.thing())),
-                commands.may(new TakeUpFounding.Subject(initiative, founding)));
+                commands.may(new ReopenFounding.Subject(initiative, founding)));
     }
 
     private List<String> details(Initiative initiative, Founded thing) {
@@ -117,7 +117,7 @@ public class ReadFoundings implements OverviewFollowUps {
                 .toList();
     }
 
-    private String told(Initiative initiative, Founded thing, boolean there, int number) {
+    private String statusText(Initiative initiative, Founded thing, boolean there, int number) {
         return switch (thing) {
             case ADVISERS -> text("founding.told.ADVISERS", number) + accounts(initiative, there);
             case DIRECTION ->

@@ -28,8 +28,8 @@ public record ActionMove(YearAction before, YearAction after, int workingDays) {
         Map<Integer, ActionMove> moved = new TreeMap<>();
         ActionMove first = new ActionMove(action, action.moved(action.start(), end), shift);
         moved.put(place, first);
-        WaitOrder order = WaitOrder.of(plan);
-        for (int at : following ? order.inTurn() : List.<Integer>of()) {
+        ActionDependencies order = ActionDependencies.of(plan);
+        for (int at : following ? order.topologicalOrder() : List.<Integer>of()) {
             YearAction it = plan.get(at);
             int days =
                     at == place || it.done() ? 0 : later(plan, order.awaited().get(at), moved, calendar);

@@ -75,7 +75,7 @@ public class ReadRepresentations implements OpenItemsAtClosure, SubjectLoader<Re
     }
 
     @Override
-    public List<OpenItem> openAtEnd(UUID initiative) {
+    public List<OpenItem> openItems(UUID initiative) {
         return representations.of(initiative).stream()
                 .filter(it -> it.outcome() == RepresentationOutcome.UNDER_WAY)
                 .map(it -> OpenItem.of(List.of(it.id()), text("representation.title") + ": " + it.topic()))

@@ -84,7 +84,7 @@ public class RecordRepresentation implements FormCommand<Initiative, Representat
      * @param before null for the first version
      */
     Representation save(UUID initiative, @Nullable Representation before, FormInput input) {
-        RecordRepresentationForm form = input.validate(RecordRepresentationForm.class, this::ahead);
+        RecordRepresentationForm form = input.validate(RecordRepresentationForm.class, this::futureMeetingErrors);
         Representation now = Representation.of(
                 before == null ? UUID.randomUUID() : before.id(),
                 before == null ? 1 : before.version() + 1,
@@ -107,7 +107,7 @@ public class RecordRepresentation implements FormCommand<Initiative, Representat
     }
 
     /** Rejects meetings with a future date. */
-    private List<FieldError> ahead(Answers answers) {
+    private List<FieldError> futureMeetingErrors(Answers answers) {
         List<Answers> rows = answers.rows("meetings");
         return java.util.stream.IntStream.range(0, rows.size())
                 .filter(i -> rows.get(i).day("heldOn").filter(calendar::ahead).isPresent())

@@ -42,8 +42,8 @@ public class ActionAccess implements SubjectLoader<PlannedAction> {
 
     /** The action, if the current user sees its year. */
     public PlannedAction find(UUID initiative, int number, UUID action) {
-        Year year = years.of(initiative, number);
-        return new PlannedAction(year, in(actions.of(year.id()), action));
+        OperatingYear operatingYear = years.of(initiative, number);
+        return new PlannedAction(operatingYear, in(actions.of(operatingYear.id()), action));
     }
 
     @Override
@@ -53,28 +53,28 @@ public class ActionAccess implements SubjectLoader<PlannedAction> {
     }
 
     /** The director and the professional report on the actions of an approved plan, while the initiative is at work. */
-    Permission permission(Year year) {
+    Permission permission(OperatingYear operatingYear) {
         UUID person = people.current().id();
-        boolean works = team.of(year.initiative()).stream()
+        boolean works = team.of(operatingYear.initiative()).stream()
                 .anyMatch(it -> it.person().equals(person) && it.role() != TeamRole.SECRETARY);
         Permission permission =
                 Permission.granted().unless(!works, () -> new NotAllowed("problem.only-team-tells-actions"));
-        return goesOn(year, permission);
+        return goesOn(operatingYear, permission);
     }
 
     /** Whether the year's actions accept reports from anybody now. */
-    Permission goesOn(Year year) {
-        return goesOn(year, Permission.granted());
+    Permission goesOn(OperatingYear operatingYear) {
+        return goesOn(operatingYear, Permission.granted());
     }
 
-    private Permission goesOn(Year year, Permission permission) {
+    private Permission goesOn(OperatingYear operatingYear, Permission permission) {
         return permission
                 .unless(
-                        !initiatives.status(year.initiative()).atWork(),
-                        () -> new StateMoved("problem.initiative-is." + initiatives.status(year.initiative())))
+                        !initiatives.status(operatingYear.initiative()).atWork(),
+                        () -> new StateMoved("problem.initiative-is." + initiatives.status(operatingYear.initiative())))
                 .unless(
-                        year.status() != YearStatus.APPROVED,
-                        () -> new StateMoved("problem.year-is." + year.status(), String.valueOf(year.number())));
+                        operatingYear.status() != YearStatus.APPROVED,
+                        () -> new StateMoved("problem.year-is." + operatingYear.status(), String.valueOf(operatingYear.number())));
     }
 
     static YearAction in(List<YearAction> plan, UUID id) {

@@ -31,12 +31,12 @@ public class ActionLinks {
     public record Link(Instant madeAt, @Nullable Instant usedAt) {}
 
     /** The action that a link opens. */
-    public record Opened(Year year, YearAction action) {}
+    public record LinkedAction(OperatingYear year, YearAction action) {}
 
     private record Found(UUID action, UUID year) {}
 
-    private final TellAction tell;
-    private final Years years;
+    private final ReportActionProgress tell;
+    private final OperatingYearRepository operatingYearRepository;
     private final YearActions actions;
     private final JdbcClient jdbc;
     private final CurrentActor currentActor;
@@ -45,8 +45,8 @@ public class ActionLinks {
     private final ActionAccess access;
 
     ActionLinks(
-            TellAction tell,
-            Years years,
+            ReportActionProgress tell,
+            OperatingYearRepository operatingYearRepository,
             YearActions actions,
             JdbcClient jdbc,
             CurrentActor currentActor,
@@ -54,7 +54,7 @@ public class ActionLinks {
             Clock clock,
             ActionAccess access) {
         this.tell = tell;
-        this.years = years;
+        this.operatingYearRepository = operatingYearRepository;
         this.actions = actions;
         this.jdbc = jdbc;
         this.currentActor = currentActor;
@@ -100,7 +100,7 @@ public class ActionLinks {
     }
 
     /** Changes nothing, because mail scanners open every link. */
-    public Opened open(String secret) {
+    public LinkedAction open(String secret) {
         Found found = jdbc.sql(
                         """
                         SELECT l.action, a.year FROM operation_action_link l JOIN operation_action a ON a.id = l.action
@@ -110,30 +110,30 @@ public class ActionLinks {
                 .query(Found.class)
                 .optional()
                 .orElseThrow(() -> new NotFound(GONE));
-        Year year = years.get(found.year());
+        OperatingYear year = operatingYearRepository.get(found.year());
         YearAction action = actions.of(year.id()).stream()
                 .filter(it ->
                         it.id().equals(found.action()) && access.goesOn(year).isGranted())
                 .findFirst()
                 .orElseThrow(() -> new NotFound(GONE));
-        return new Opened(year, action);
+        return new LinkedAction(year, action);
     }
 
     /** Records the owner's progress report, in the owner's name. */
     @Transactional
-    public void tell(String secret, int progress, @Nullable String note) {
-        Opened opened = open(secret);
+    public void reportProgress(String secret, int progress, @Nullable String note) {
+        LinkedAction linkedAction = open(secret);
         currentActor.as(Actor.PROCESS, () -> {
-            tell.byOwner(opened.year(), opened.action(), progress, note);
+            tell.byOwner(linkedAction.year(), linkedAction.action(), progress, note);
             return jdbc.sql("UPDATE operation_action_link SET used_at = ? WHERE action = ?")
-                    .params(Timestamp.from(clock.instant()), opened.action().id())
+                    .params(Timestamp.from(clock.instant()), linkedAction.action().id())
                     .update();
         });
     }
 
     private void record(PlannedAction subject, String event) {
         YearAction action = subject.action();
-        auditLog.record(YearTrail.of(subject.year(), event)
+        auditLog.record(YearAuditWriter.of(subject.year(), event)
                 .with("action", action.name())
                 .with("owner", action.owner()));
     }

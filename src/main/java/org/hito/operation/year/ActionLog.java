@@ -85,8 +85,8 @@ class ActionLog {
     }
 
     /** The entry for an action that is added to a plan, with all its values. */
-    static AuditEntry added(Year year, String event, YearAction action) {
-        AuditEntry entry = about(year, event, action).with(YEAR, year.number());
+    static AuditEntry added(OperatingYear operatingYear, String event, YearAction action) {
+        AuditEntry entry = about(operatingYear, event, action).with(YEAR, operatingYear.number());
         for (Field field : FIELDS) {
             entry = entry.with(field.name(), field.value().apply(action));
         }
@@ -94,8 +94,8 @@ class ActionLog {
     }
 
     /** The entry for a change, with the values that differ. */
-    static AuditEntry changed(Year year, String event, YearAction before, YearAction after) {
-        AuditEntry entry = about(year, event, after);
+    static AuditEntry changed(OperatingYear operatingYear, String event, YearAction before, YearAction after) {
+        AuditEntry entry = about(operatingYear, event, after);
         for (Field field : FIELDS) {
             Object value = field.value().apply(after);
             if (!Objects.equals(value, field.value().apply(before))) {
@@ -105,8 +105,8 @@ class ActionLog {
         return entry;
     }
 
-    static AuditEntry about(Year year, String event, YearAction action) {
-        return YearTrail.of(year, event)
+    static AuditEntry about(OperatingYear operatingYear, String event, YearAction action) {
+        return YearAuditWriter.of(operatingYear, event)
                 .with("action", action.name())
                 .with(ID, action.id().toString());
     }

@@ -34,14 +34,14 @@ import tools.jackson.databind.node.JsonNodeFactory;
 public class AddAction implements FormCommand<Initiative, YearAction> {
 
     private final TeamAccess team;
-    private final Years years;
+    private final OperatingYearRepository operatingYearRepository;
     private final YearActions actions;
     private final CommunityCalendar calendar;
     private final AuditLog auditLog;
 
-    AddAction(TeamAccess team, Years years, YearActions actions, CommunityCalendar calendar, AuditLog auditLog) {
+    AddAction(TeamAccess team, OperatingYearRepository operatingYearRepository, YearActions actions, CommunityCalendar calendar, AuditLog auditLog) {
         this.team = team;
-        this.years = years;
+        this.operatingYearRepository = operatingYearRepository;
         this.actions = actions;
         this.calendar = calendar;
         this.auditLog = auditLog;
@@ -64,15 +64,15 @@ public class AddAction implements FormCommand<Initiative, YearAction> {
     public YearAction execute(Initiative initiative, FormInput input) {
         YearAction action =
                 input.validate(AddActionForm.class, AddAction::endsBeforeStart).action();
-        Year year = years.change(
-                running(initiative).orElseThrow(AddAction::noRunningYear).id(), Year::underWay);
-        int position = actions.of(year.id()).size();
+        OperatingYear operatingYear = operatingYearRepository.change(
+                running(initiative).orElseThrow(AddAction::noRunningYear).id(), OperatingYear::requireUnderWay);
+        int position = actions.of(operatingYear.id()).size();
         // The quarterly report has one row for each action.
         if (position >= RowRule.MAX_ROWS) {
             throw new StateMoved("problem.plan-full", RowRule.MAX_ROWS);
         }
-        actions.add(year.id(), position, action);
-        auditLog.record(ActionLog.added(year, "operation.action-added", action)
+        actions.add(operatingYear.id(), position, action);
+        auditLog.record(ActionLog.added(operatingYear, "operation.action-added", action)
                 .with("owner", action.owner())
                 .with("date", action.end().toString())
                 .with("data", input.data())
@@ -80,8 +80,8 @@ public class AddAction implements FormCommand<Initiative, YearAction> {
         return action;
     }
 
-    private Optional<Year> running(Initiative initiative) {
-        return years.of(initiative.id()).stream()
+    private Optional<OperatingYear> running(Initiative initiative) {
+        return operatingYearRepository.of(initiative.id()).stream()
                 .filter(it -> it.status() == YearStatus.APPROVED)
                 .findFirst();
     }

@@ -15,11 +15,11 @@ class AnnualReportDeadlines implements DeadlineSource {
     /** The due dates depend on holidays, so they are computed here for the years that may still be running. */
     private static final int YEARS_BACK = 5;
 
-    private final YearDays days;
+    private final YearDueDates days;
     private final CommunityCalendar calendar;
     private final ReadableYearDeadlines readable;
 
-    AnnualReportDeadlines(YearDays days, CommunityCalendar calendar, ReadableYearDeadlines readable) {
+    AnnualReportDeadlines(YearDueDates days, CommunityCalendar calendar, ReadableYearDeadlines readable) {
         this.days = days;
         this.calendar = calendar;
         this.readable = readable;

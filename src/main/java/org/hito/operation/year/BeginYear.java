@@ -25,7 +25,7 @@ class BeginYear {
     private static final Month LATE = Month.OCTOBER;
 
     private final Initiatives initiatives;
-    private final Years years;
+    private final OperatingYearRepository operatingYearRepository;
     private final Processes processes;
     private final AuditLog auditLog;
     private final CommunityCalendar calendar;
@@ -33,13 +33,13 @@ class BeginYear {
 
     BeginYear(
             Initiatives initiatives,
-            Years years,
+            OperatingYearRepository operatingYearRepository,
             Processes processes,
             AuditLog auditLog,
             CommunityCalendar calendar,
             Clock clock) {
         this.initiatives = initiatives;
-        this.years = years;
+        this.operatingYearRepository = operatingYearRepository;
         this.processes = processes;
         this.auditLog = auditLog;
         this.calendar = calendar;
@@ -49,10 +49,10 @@ class BeginYear {
     @Transactional(propagation = Propagation.MANDATORY)
     void execute(UUID initiative) {
         LocalDate today = calendar.today();
-        Optional<Year> before = years.of(initiative).stream().findFirst();
-        Optional<Year> again = before.filter(it -> it.endedUnplanned() && it.number() >= today.getYear());
+        Optional<OperatingYear> before = operatingYearRepository.of(initiative).stream().findFirst();
+        Optional<OperatingYear> again = before.filter(it -> it.endedUnplanned() && it.number() >= today.getYear());
         if (again.isPresent()) {
-            begun(years.change(again.get().id(), Year::begunAgain));
+            begun(operatingYearRepository.change(again.get().id(), OperatingYear::reopened));
             return;
         }
         int next = before.map(last -> Math.max(last.number() + 1, today.getYear()))
@@ -62,9 +62,9 @@ class BeginYear {
                                 .milestone(Phase.IMPLEMENTATION)
                                 .broughtIn(),
                         today));
-        Year year = Year.begun(initiative, next, today, clock.instant());
-        if (years.add(year)) {
-            begun(year);
+        OperatingYear operatingYear = OperatingYear.begun(initiative, next, today, clock.instant());
+        if (operatingYearRepository.add(operatingYear)) {
+            begun(operatingYear);
         }
     }
 
@@ -72,11 +72,11 @@ class BeginYear {
         return broughtIn && today.getMonth().compareTo(LATE) >= 0 ? today.getYear() + 1 : today.getYear();
     }
 
-    void begun(Year year) {
-        auditLog.record(YearTrail.standing(year, "operation.year-begun").with("firstQuarter", year.firstQuarter()));
+    void begun(OperatingYear operatingYear) {
+        auditLog.record(YearAuditWriter.withState(operatingYear, "operation.year-begun").with("firstQuarter", operatingYear.firstQuarter()));
         processes.start(
                 YearModel.ID,
-                year.id().toString(),
-                Map.of(YearModel.INITIATIVE, year.initiative().toString()));
+                operatingYear.id().toString(),
+                Map.of(YearModel.INITIATIVE, operatingYear.initiative().toString()));
     }
 }

@@ -12,12 +12,12 @@ import org.springframework.stereotype.Component;
 @Component
 class FilesOfYears implements ReadGrant {
 
-    private final YearPapers papers;
+    private final YearDocuments papers;
     private final Initiatives initiatives;
     private final InitiativeAccess access;
     private final RoundAccess rounds;
 
-    FilesOfYears(YearPapers papers, Initiatives initiatives, InitiativeAccess access, RoundAccess rounds) {
+    FilesOfYears(YearDocuments papers, Initiatives initiatives, InitiativeAccess access, RoundAccess rounds) {
         this.papers = papers;
         this.initiatives = initiatives;
         this.access = access;
@@ -26,9 +26,9 @@ class FilesOfYears implements ReadGrant {
 
     @Override
     public boolean mayRead(DocumentView document) {
-        List<YearPaper> naming = papers.naming(document.initiative(), document.id());
+        List<YearDocument> naming = papers.naming(document.initiative(), document.id());
         return !naming.isEmpty()
                 && access.sight(initiatives.get(document.initiative())).submittedOnly()
-                && naming.stream().map(YearPaper::item).anyMatch(item -> item == null || rounds.mayReadDocuments(item));
+                && naming.stream().map(YearDocument::item).anyMatch(item -> item == null || rounds.mayReadDocuments(item));
     }
 }

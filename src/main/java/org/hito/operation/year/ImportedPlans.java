@@ -40,7 +40,7 @@ public class ImportedPlans {
     public record EarlierPlan(
             int year, @Nullable String goal, LocalDate approvedOn, String approvedBy, List<YearAction> actions) {}
 
-    private final Years years;
+    private final OperatingYearRepository operatingYearRepository;
     private final YearActions actions;
     private final Processes processes;
     private final JdbcClient jdbc;
@@ -49,14 +49,14 @@ public class ImportedPlans {
     private final AuditLog auditLog;
 
     ImportedPlans(
-            Years years,
+            OperatingYearRepository operatingYearRepository,
             YearActions actions,
             Processes processes,
             JdbcClient jdbc,
             CommunityCalendar calendar,
             Clock clock,
             AuditLog auditLog) {
-        this.years = years;
+        this.operatingYearRepository = operatingYearRepository;
         this.actions = actions;
         this.processes = processes;
         this.jdbc = jdbc;
@@ -67,14 +67,14 @@ public class ImportedPlans {
 
     /** Whether the initiative has this year, and not only as an open year that nobody has planned. */
     public boolean exists(UUID initiative, int number) {
-        return years.of(initiative).stream().anyMatch(it -> it.number() == number && !isBlank(it));
+        return operatingYearRepository.of(initiative).stream().anyMatch(it -> it.number() == number && !isBlank(it));
     }
 
     /** Who approved an imported plan; empty for any other. */
-    public Optional<String> approver(Year year) {
-        return year.approvedElsewhere()
+    public Optional<String> approver(OperatingYear operatingYear) {
+        return operatingYear.approvedElsewhere()
                 ? jdbc.sql("SELECT approved_by FROM operation_year WHERE id = ?")
-                        .param(year.id())
+                        .param(operatingYear.id())
                         .query(String.class)
                         .optional()
                         .map(String::valueOf)
@@ -87,8 +87,8 @@ public class ImportedPlans {
      */
     @Transactional(propagation = Propagation.MANDATORY)
     public ImportItem add(UUID initiative, EarlierPlan plan) {
-        Year open = years.open(initiative)
-                .map(it -> years.change(it.id(), same -> same))
+        OperatingYear open = operatingYearRepository.open(initiative)
+                .map(it -> operatingYearRepository.change(it.id(), same -> same))
                 .orElseThrow();
         boolean running = isBlank(open)
                 && plan.year() >= Math.min(open.number(), calendar.today().getYear());
@@ -101,12 +101,12 @@ public class ImportedPlans {
             auditLog.record(removed(open));
         }
         save(id, initiative, plan, running);
-        Year year = years.get(id);
+        OperatingYear operatingYear = operatingYearRepository.get(id);
         actions.plan(id, plan.actions());
-        auditLog.record(YearTrail.standing(year, YearRecords.IMPORTED)
-                .with("firstQuarter", year.firstQuarter())
+        auditLog.record(YearAuditWriter.withState(operatingYear, YearRecords.IMPORTED)
+                .with("firstQuarter", operatingYear.firstQuarter())
                 .with("decidedBy", plan.approvedBy()));
-        plan.actions().forEach(it -> auditLog.record(ActionLog.added(year, ActionLog.PLANNED, it)));
+        plan.actions().forEach(it -> auditLog.record(ActionLog.added(operatingYear, ActionLog.PLANNED, it)));
         if (running) {
             processes.startAt(
                     FIRST_REPORT, YearModel.ID, id.toString(), Map.of(YearModel.INITIATIVE, initiative.toString()));
@@ -115,17 +115,17 @@ public class ImportedPlans {
         return new ImportItem(TYPE, id, running ? String.valueOf(open.number()) : null);
     }
 
-    private static boolean isBlank(Year year) {
-        return year.status() == YearStatus.PLANNING && year.goal() == null;
+    private static boolean isBlank(OperatingYear operatingYear) {
+        return operatingYear.status() == YearStatus.PLANNING && operatingYear.goal() == null;
     }
 
-    static AuditEntry removed(Year year) {
-        return YearTrail.of(year, YearRecords.REMOVED).with(Amendable.RECORD, String.valueOf(year.number()));
+    static AuditEntry removed(OperatingYear operatingYear) {
+        return YearAuditWriter.of(operatingYear, YearRecords.REMOVED).with(Amendable.RECORD, String.valueOf(operatingYear.number()));
     }
 
     private void save(UUID id, UUID initiative, EarlierPlan plan, boolean running) {
         Instant now = clock.instant();
-        Year begun = Year.begun(initiative, plan.year(), calendar.today(), now);
+        OperatingYear begun = OperatingYear.begun(initiative, plan.year(), calendar.today(), now);
         Instant end = calendar.at(begun.last(), LocalTime.NOON);
         jdbc.sql(
                         """

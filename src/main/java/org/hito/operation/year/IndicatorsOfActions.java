@@ -12,17 +12,17 @@ import org.springframework.stereotype.Component;
 @Component
 class IndicatorsOfActions implements PlannedIndicators {
 
-    private final Years years;
+    private final OperatingYearRepository operatingYearRepository;
     private final YearActions actions;
 
-    IndicatorsOfActions(Years years, YearActions actions) {
-        this.years = years;
+    IndicatorsOfActions(OperatingYearRepository operatingYearRepository, YearActions actions) {
+        this.operatingYearRepository = operatingYearRepository;
         this.actions = actions;
     }
 
     @Override
     public List<String> of(UUID initiative) {
-        return years.open(initiative).stream()
+        return operatingYearRepository.open(initiative).stream()
                 .flatMap(it -> actions.of(it.id()).stream())
                 .map(YearAction::indicator)
                 .filter(Objects::nonNull)

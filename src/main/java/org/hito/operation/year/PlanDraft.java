@@ -9,7 +9,7 @@ import java.util.UUID;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.initiative.Initiatives;
-import org.hito.operation.plan.LeftOver;
+import org.hito.operation.plan.PlanCarryOver;
 import org.hito.operation.plan.StrategicAxis;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.plan.YearActions;
@@ -25,25 +25,25 @@ import tools.jackson.databind.JsonNode;
 @Component
 public class PlanDraft {
 
-    private final Years years;
+    private final OperatingYearRepository operatingYearRepository;
     private final YearActions actions;
     private final ReadYear read;
     private final FormEntries entries;
     private final Initiatives initiatives;
     private final People people;
-    private final YearText text;
+    private final YearSubmissionTexts text;
     private final WorkingDays calendar;
 
     PlanDraft(
-            Years years,
+            OperatingYearRepository operatingYearRepository,
             YearActions actions,
             ReadYear read,
             FormEntries entries,
             Initiatives initiatives,
             People people,
-            YearText text,
+            YearSubmissionTexts text,
             WorkingDays calendar) {
-        this.years = years;
+        this.operatingYearRepository = operatingYearRepository;
         this.actions = actions;
         this.read = read;
         this.entries = entries;
@@ -54,29 +54,29 @@ public class PlanDraft {
     }
 
     public List<YearAction> of(UUID id) {
-        Year year = years.get(id);
-        if (year.goal() != null) {
+        OperatingYear operatingYear = operatingYearRepository.get(id);
+        if (operatingYear.goal() != null) {
             return actions.of(id);
         }
         List<YearAction> draft =
-                years.before(year).map(before -> goingOn(year, before)).orElseGet(() -> scheduled(year));
-        return LeftOver.within(draft, year.first(), year.last(), calendar);
+                operatingYearRepository.before(operatingYear).map(before -> carriedOver(operatingYear, before)).orElseGet(() -> scheduled(operatingYear));
+        return PlanCarryOver.within(draft, operatingYear.first(), operatingYear.last(), calendar);
     }
 
-    private List<YearAction> goingOn(Year year, Year before) {
-        List<YearAction> draft = new ArrayList<>(LeftOver.of(actions.of(before.id())));
-        String director = people.find(initiatives.get(year.initiative()).director())
+    private List<YearAction> carriedOver(OperatingYear operatingYear, OperatingYear before) {
+        List<YearAction> draft = new ArrayList<>(PlanCarryOver.of(actions.of(before.id())));
+        String director = people.find(initiatives.get(operatingYear.initiative()).director())
                 .map(PersonView::displayName)
                 .orElse("");
-        read.of(before).factors().stream().filter(YearView.Rated::weak).forEach(it -> {
+        read.of(before).factors().stream().filter(YearView.FactorRating::weak).forEach(it -> {
             String factor = text.say("operation.factor." + it.factor());
             draft.add(YearAction.planned(
                     StrategicAxis.LEADERSHIP_STRATEGY,
                     text.say("operation.weak.action", factor),
                     text.say("operation.weak.deliverable"),
                     director,
-                    year.first(),
-                    year.last(),
+                    operatingYear.first(),
+                    operatingYear.last(),
                     false,
                     null,
                     null));
@@ -84,13 +84,13 @@ public class PlanDraft {
         return draft;
     }
 
-    private List<YearAction> scheduled(Year year) {
+    private List<YearAction> scheduled(OperatingYear operatingYear) {
         Map<String, StrategicAxis> axes = new HashMap<>();
-        entries.newest(year.initiative(), "prioritise-activities").ifPresent(entry -> entry.data()
+        entries.newest(operatingYear.initiative(), "prioritise-activities").ifPresent(entry -> entry.data()
                 .path("priorities")
                 .forEach(it -> axes.put(word(it, "activity"), StrategicAxis.valueOf(word(it, "axis")))));
         List<YearAction> draft = new ArrayList<>();
-        entries.newest(year.initiative(), "schedule-activities").ifPresent(entry -> entry.data()
+        entries.newest(operatingYear.initiative(), "schedule-activities").ifPresent(entry -> entry.data()
                 .path("activities")
                 .forEach(it -> draft.add(YearAction.planned(
                                 axes.getOrDefault(word(it, "activity"), StrategicAxis.LEADERSHIP_STRATEGY),

@@ -10,13 +10,13 @@ import org.springframework.stereotype.Component;
 @Component
 class PlanRecall implements Recallable {
 
-    private final YearPapers papers;
-    private final Years years;
+    private final YearDocuments papers;
+    private final OperatingYearRepository operatingYearRepository;
     private final AuditLog auditLog;
 
-    PlanRecall(YearPapers papers, Years years, AuditLog auditLog) {
+    PlanRecall(YearDocuments papers, OperatingYearRepository operatingYearRepository, AuditLog auditLog) {
         this.papers = papers;
-        this.years = years;
+        this.operatingYearRepository = operatingYearRepository;
         this.auditLog = auditLog;
     }
 
@@ -24,14 +24,14 @@ class PlanRecall implements Recallable {
     public boolean covers(Item item) {
         return item.kind() == ItemKind.YEAR
                 && papers.ofItem(item.id())
-                        .filter(it -> it.kind() == YearPaper.Kind.PLAN)
+                        .filter(it -> it.kind() == YearDocument.Kind.PLAN)
                         .isPresent();
     }
 
     @Override
     public void recalled(Item item, String grounds) {
-        Year year = years.get(papers.ofItem(item.id()).orElseThrow().year());
-        auditLog.record(YearTrail.of(year, YearRecords.PLAN_RECALLED)
+        OperatingYear operatingYear = operatingYearRepository.get(papers.ofItem(item.id()).orElseThrow().year());
+        auditLog.record(YearAuditWriter.of(operatingYear, YearRecords.PLAN_RECALLED)
                 .with("item", item.id().toString())
                 .with("grounds", grounds));
     }

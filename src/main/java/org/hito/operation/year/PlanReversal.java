@@ -29,7 +29,7 @@ class PlanReversal implements ImportReversal {
 
     private static final Set<String> PARTS = Set.of("operation_action");
 
-    private final Years years;
+    private final OperatingYearRepository operatingYearRepository;
     private final YearActions actions;
     private final BeginYear beginYear;
     private final RowRemoval removal;
@@ -41,7 +41,7 @@ class PlanReversal implements ImportReversal {
     private final AuditLog auditLog;
 
     PlanReversal(
-            Years years,
+            OperatingYearRepository operatingYearRepository,
             YearActions actions,
             BeginYear beginYear,
             RowRemoval removal,
@@ -51,7 +51,7 @@ class PlanReversal implements ImportReversal {
             CommunityCalendar calendar,
             MessageSource texts,
             AuditLog auditLog) {
-        this.years = years;
+        this.operatingYearRepository = operatingYearRepository;
         this.actions = actions;
         this.beginYear = beginYear;
         this.removal = removal;
@@ -72,21 +72,21 @@ class PlanReversal implements ImportReversal {
     public Map<UUID, KeptReason> reverse(List<ImportItem> items, String grounds) {
         Map<UUID, KeptReason> kept = new HashMap<>();
         for (ImportItem item : items) {
-            Year year = years.change(item.record(), same -> same);
-            List<YearAction> plan = actions.of(year.id());
+            OperatingYear operatingYear = operatingYearRepository.change(item.record(), same -> same);
+            List<YearAction> plan = actions.of(operatingYear.id());
             String replaced = item.replaced();
-            if (year.reported() > 0 || (replaced != null && !year.open()) || isChanged(year, plan)) {
-                kept.put(year.id(), KeptReason.CHANGED);
-            } else if (removal.isUsed("operation_year", PARTS, year.id())
+            if (operatingYear.reported() > 0 || (replaced != null && !operatingYear.open()) || isChanged(operatingYear, plan)) {
+                kept.put(operatingYear.id(), KeptReason.CHANGED);
+            } else if (removal.isUsed("operation_year", PARTS, operatingYear.id())
                     || plan.stream().anyMatch(it -> removal.isUsed("operation_action", Set.of(), it.id()))) {
-                kept.put(year.id(), KeptReason.USED);
+                kept.put(operatingYear.id(), KeptReason.USED);
             } else {
-                plan.forEach(it -> auditLog.record(ActionLog.about(year, ActionLog.REMOVED, it)));
-                auditLog.record(ImportedPlans.removed(year).with("grounds", grounds));
+                plan.forEach(it -> auditLog.record(ActionLog.about(operatingYear, ActionLog.REMOVED, it)));
+                auditLog.record(ImportedPlans.removed(operatingYear).with("grounds", grounds));
                 if (replaced == null) {
-                    removal.removeIfUnused("operation_year", PARTS, year.id());
+                    removal.removeIfUnused("operation_year", PARTS, operatingYear.id());
                 } else {
-                    restore(year, Integer.parseInt(replaced));
+                    restore(operatingYear, Integer.parseInt(replaced));
                 }
             }
         }
@@ -94,16 +94,16 @@ class PlanReversal implements ImportReversal {
     }
 
     /** The import logged one entry for each action. */
-    private boolean isChanged(Year year, List<YearAction> plan) {
+    private boolean isChanged(OperatingYear operatingYear, List<YearAction> plan) {
         Map<String, String> ids =
                 plan.stream().collect(Collectors.toMap(it -> it.id().toString(), it -> ActionLog.ID));
-        return history.about(AuditStream.initiative(year.initiative()), ids, true, null, 1).items().stream()
+        return history.about(AuditStream.initiative(operatingYear.initiative()), ids, true, null, 1).items().stream()
                 .anyMatch(it -> !it.event().equals(ActionLog.PLANNED));
     }
 
-    private void restore(Year year, int number) {
-        processes.end(YearModel.ID, List.of(year.id().toString()));
-        actions.plan(year.id(), List.of());
+    private void restore(OperatingYear operatingYear, int number) {
+        processes.end(YearModel.ID, List.of(operatingYear.id().toString()));
+        actions.plan(operatingYear.id(), List.of());
         jdbc.sql(
                         """
                         UPDATE operation_year SET year = ?, status = 'PLANNING', first_quarter = ?, goal = NULL, approved_at = NULL,
@@ -111,16 +111,16 @@ class PlanReversal implements ImportReversal {
                         """)
                 .params(
                         number,
-                        Year.begun(year.initiative(), number, calendar.today(), year.begunAt())
+                        OperatingYear.begun(operatingYear.initiative(), number, calendar.today(), operatingYear.begunAt())
                                 .firstQuarter(),
-                        year.id())
+                        operatingYear.id())
                 .update();
-        beginYear.begun(years.get(year.id()));
+        beginYear.begun(operatingYearRepository.get(operatingYear.id()));
     }
 
     @Override
     public Optional<Link> link(UUID id) {
-        return years.all(List.of(id)).stream()
+        return operatingYearRepository.all(List.of(id)).stream()
                 .findFirst()
                 .map(it -> new Link(
                         texts.getMessage(

@@ -8,7 +8,7 @@ import org.hito.command.InputCheck;
 import org.hito.command.InputChecks;
 import org.hito.form.FieldError;
 import org.hito.operation.plan.YearAction;
-import org.hito.operation.year.TellAction.Told;
+import org.hito.operation.year.ReportActionProgress.ProgressReport;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -19,22 +19,22 @@ public class ProgressRules {
     private static final int WHOLE = 100;
     private static final int LONGEST_NOTE = 300;
 
-    private final ActionStart start;
+    private final ActionBaselines start;
     private final InputChecks checks;
 
-    ProgressRules(ActionStart start, InputChecks checks) {
+    ProgressRules(ActionBaselines start, InputChecks checks) {
         this.start = start;
         this.checks = checks;
     }
 
     /** For a report that is validated outside the command: a preview, or a report by the owner. */
-    public Told read(Year year, YearAction action, SentProgress sent) {
-        return read(year, action, sent, checks.start(TellAction.NAME, sent));
+    public ProgressReport read(OperatingYear operatingYear, YearAction action, ActionProgressRequest sent) {
+        return read(operatingYear, action, sent, checks.start(ReportActionProgress.NAME, sent));
     }
 
-    Told read(Year year, YearAction action, SentProgress sent, InputCheck check) {
-        check.between(Set.of("progress"), () -> wrong(sent.progress()));
-        check.between(Set.of("progress"), () -> unfounded(year, action, sent.progress()));
+    ProgressReport read(OperatingYear operatingYear, YearAction action, ActionProgressRequest sent, InputCheck check) {
+        check.between(Set.of("progress"), () -> progressErrors(sent.progress()));
+        check.between(Set.of("progress"), () -> missingBaselineErrors(operatingYear, action, sent.progress()));
         String note =
                 sent.note() == null || sent.note().isBlank() ? null : check.text("note", sent.note(), LONGEST_NOTE);
         boolean over = Integer.valueOf(WHOLE).equals(sent.progress())
@@ -51,7 +51,7 @@ public class ProgressRules {
         boolean explained = end != null && !end.equals(action.end()) && sent.grounds() != null;
         String grounds = explained ? check.line("grounds", sent.grounds(), LONGEST_NOTE) : null;
         check.validate();
-        return new Told(
+        return new ProgressReport(
                 sent.progress() == null ? 0 : sent.progress(),
                 note,
                 end,
@@ -60,10 +60,10 @@ public class ProgressRules {
     }
 
     /** An action cannot start without a baseline for its indicator. */
-    private List<FieldError> unfounded(Year year, YearAction action, @Nullable Integer progress) {
+    private List<FieldError> missingBaselineErrors(OperatingYear operatingYear, YearAction action, @Nullable Integer progress) {
         return progress == null || progress == 0
                 ? List.of()
-                : start.missing(year, action).stream()
+                : start.missing(operatingYear, action).stream()
                         .map(it -> new FieldError(
                                         "progress",
                                         "max",
@@ -72,7 +72,7 @@ public class ProgressRules {
                         .toList();
     }
 
-    private static List<FieldError> wrong(@Nullable Integer progress) {
+    private static List<FieldError> progressErrors(@Nullable Integer progress) {
         if (progress == null) {
             return List.of(new FieldError("progress", "required", Map.of("kind", "number")));
         }

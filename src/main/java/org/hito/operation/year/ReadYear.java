@@ -53,54 +53,54 @@ public class ReadYear {
         this.answers = answers;
     }
 
-    public YearView of(Year year) {
-        List<FormEntry> told = entries.about(year.id().toString());
+    public YearView of(OperatingYear operatingYear) {
+        List<FormEntry> told = entries.about(operatingYear.id().toString());
         // A year that is still under way has a report only if it was recalled.
-        JsonNode report = year.status() == YearStatus.APPROVED ? null : newest(told, "report-year");
+        JsonNode report = operatingYear.status() == YearStatus.APPROVED ? null : newest(told, "report-year");
         YearView.Evaluation evaluation = evaluation(newest(told, "evaluate-year"));
         return new YearView(
-                year.number(),
-                year.goal(),
-                actions.of(year.id()),
-                quarters(year, told),
+                operatingYear.number(),
+                operatingYear.goal(),
+                actions.of(operatingYear.id()),
+                quarters(operatingYear, told),
                 factors(newest(told, "review-factors")),
                 evaluation,
                 report == null ? null : report.path("summary").asString(),
-                designed(year),
-                evaluation == null ? null : compared(year),
-                end(year, told),
-                ownSteps(year, told));
+                designed(operatingYear),
+                evaluation == null ? null : compared(operatingYear),
+                end(operatingYear, told),
+                ownSteps(operatingYear, told));
     }
 
     /** The year as it is submitted to a council. */
-    YearView toSubmit(Year year) {
-        return of(year).withSteps(answers.about(year.id().toString()));
+    YearView toSubmit(OperatingYear operatingYear) {
+        return of(operatingYear).withSteps(answers.about(operatingYear.id().toString()));
     }
 
     /** Councils read these steps only once they are submitted. */
-    private List<DoneStep> ownSteps(Year year, List<FormEntry> entries) {
-        return entries.stream().anyMatch(FormEntry::isOwnStep) && team.readsConfidential(year.initiative())
+    private List<DoneStep> ownSteps(OperatingYear operatingYear, List<FormEntry> entries) {
+        return entries.stream().anyMatch(FormEntry::isOwnStep) && team.readsConfidential(operatingYear.initiative())
                 ? answers.own(entries)
                 : List.of();
     }
 
     /** The year's rating of each factor, in order. Empty if they were not rated. */
-    public List<YearView.Rated> factors(Year year) {
-        return factors(newest(entries.about(year.id().toString()), "review-factors"));
+    public List<YearView.FactorRating> factors(OperatingYear operatingYear) {
+        return factors(newest(entries.about(operatingYear.id().toString()), "review-factors"));
     }
 
     /** The open items name debts of firms and unsubmitted projects, so only the team and auditors get them. */
-    private YearView.@Nullable End end(Year year, List<FormEntry> told) {
+    private YearView.@Nullable Closure end(OperatingYear operatingYear, List<FormEntry> told) {
         return told.stream()
                 .filter(it -> it.form().equals("close-in-order"))
                 .findFirst()
-                .map(it -> new YearView.End(
+                .map(it -> new YearView.Closure(
                         calendar.dayOf(it.at()),
                         it.data().path("farewell").asString(""),
                         Stream.of("money", "matters")
-                                .filter(list -> team.readsConfidential(year.initiative()))
+                                .filter(list -> team.readsConfidential(operatingYear.initiative()))
                                 .flatMap(list -> it.data().path(list).valueStream())
-                                .map(row -> new YearView.SettledMatter(
+                                .map(row -> new YearView.SettledItem(
                                         row.path("matter").asString(""),
                                         row.path("fate").asString(""),
                                         row.path("keeper").asString("")))
@@ -109,37 +109,37 @@ public class ReadYear {
     }
 
     /** The evaluation design as of the year's closure. */
-    private YearView.@Nullable Designed designed(Year year) {
-        return designs.at(year.initiative(), year.closedAt() == null ? clock.instant() : year.closedAt())
-                .map(it -> new YearView.Designed(it.own(), it.cluster()))
+    private YearView.@Nullable EvaluationDesignSummary designed(OperatingYear operatingYear) {
+        return designs.at(operatingYear.initiative(), operatingYear.closedAt() == null ? clock.instant() : operatingYear.closedAt())
+                .map(it -> new YearView.EvaluationDesignSummary(it.own(), it.cluster()))
                 .orElse(null);
     }
 
-    private List<YearView.Compared> compared(Year year) {
-        return compare.of(year.initiative(), year.number()).stream()
-                .map(it -> new YearView.Compared(it.name(), words.said(it), words.trust(it)))
+    private List<YearView.IndicatorComparison> compared(OperatingYear operatingYear) {
+        return compare.of(operatingYear.initiative(), operatingYear.number()).stream()
+                .map(it -> new YearView.IndicatorComparison(it.name(), words.said(it), words.trust(it)))
                 .toList();
     }
 
-    private List<YearView.Quarter> quarters(Year year, List<FormEntry> told) {
+    private List<YearView.Quarter> quarters(OperatingYear operatingYear, List<FormEntry> told) {
         List<YearView.Quarter> quarters = new ArrayList<>();
         told.stream()
                 .filter(it -> it.form().equals("report-quarter"))
                 .forEach(it -> quarters.add(new YearView.Quarter(
-                        year.period(quarters.size()).number(),
-                        year.periods(),
+                        operatingYear.period(quarters.size()).number(),
+                        operatingYear.periods(),
                         it.data().path("summary").asString(""),
                         calendar.dayOf(it.at()))));
         return quarters;
     }
 
     /** The form has one row per factor, in order. */
-    private static List<YearView.Rated> factors(@Nullable JsonNode review) {
-        List<YearView.Rated> rated = new ArrayList<>();
+    private static List<YearView.FactorRating> factors(@Nullable JsonNode review) {
+        List<YearView.FactorRating> rated = new ArrayList<>();
         if (review != null) {
             for (JsonNode row : review.path("factors")) {
-                rated.add(new YearView.Rated(
-                        Factor.values()[rated.size()],
+                rated.add(new YearView.FactorRating(
+                        SustainabilityFactor.values()[rated.size()],
                         row.path("rating").asString(""),
                         row.path("evidence").asString("")));
             }

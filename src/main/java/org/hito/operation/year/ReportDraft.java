@@ -11,20 +11,20 @@ public class ReportDraft {
 
     private static final int LONGEST = 3_000;
 
-    private final Years years;
+    private final OperatingYearRepository operatingYearRepository;
     private final ReadYear read;
-    private final IndicatorWords indicators;
-    private final YearText text;
+    private final IndicatorSummaries indicators;
+    private final YearSubmissionTexts text;
 
-    ReportDraft(Years years, ReadYear read, IndicatorWords indicators, YearText text) {
-        this.years = years;
+    ReportDraft(OperatingYearRepository operatingYearRepository, ReadYear read, IndicatorSummaries indicators, YearSubmissionTexts text) {
+        this.operatingYearRepository = operatingYearRepository;
         this.read = read;
         this.indicators = indicators;
         this.text = text;
     }
 
     public String of(UUID id) {
-        Year of = years.get(id);
+        OperatingYear of = operatingYearRepository.get(id);
         YearView year = read.of(of);
         List<String> lines = new ArrayList<>();
         lines.add(text.say("operation.item.goal", String.valueOf(year.goal())));
@@ -40,7 +40,7 @@ public class ReportDraft {
         }
         indicators.of(of).forEach(it -> lines.add(it.name() + ": " + it.said()));
         year.factors().stream()
-                .filter(YearView.Rated::weak)
+                .filter(YearView.FactorRating::weak)
                 .map(it -> text.say("operation.weak", text.say("operation.factor." + it.factor()), it.evidence()))
                 .forEach(lines::add);
         String draft = String.join("\n", lines);

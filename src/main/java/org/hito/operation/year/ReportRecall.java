@@ -11,13 +11,13 @@ import org.springframework.stereotype.Component;
 @Component
 class ReportRecall implements Recallable {
 
-    private final YearPapers papers;
-    private final Years years;
+    private final YearDocuments papers;
+    private final OperatingYearRepository operatingYearRepository;
     private final AuditLog auditLog;
 
-    ReportRecall(YearPapers papers, Years years, AuditLog auditLog) {
+    ReportRecall(YearDocuments papers, OperatingYearRepository operatingYearRepository, AuditLog auditLog) {
         this.papers = papers;
-        this.years = years;
+        this.operatingYearRepository = operatingYearRepository;
         this.auditLog = auditLog;
     }
 
@@ -25,14 +25,14 @@ class ReportRecall implements Recallable {
     public boolean covers(Item item) {
         return item.kind() == ItemKind.YEAR
                 && papers.ofItem(item.id())
-                        .filter(it -> it.kind() == YearPaper.Kind.REPORT)
+                        .filter(it -> it.kind() == YearDocument.Kind.REPORT)
                         .isPresent();
     }
 
     @Override
     public void recalled(Item item, String grounds) {
-        Year year = years.change(papers.ofItem(item.id()).orElseThrow().year(), Year::reportRecalled);
-        auditLog.record(YearTrail.of(year, YearRecords.REPORT_RECALLED)
+        OperatingYear operatingYear = operatingYearRepository.change(papers.ofItem(item.id()).orElseThrow().year(), OperatingYear::reportRecalled);
+        auditLog.record(YearAuditWriter.of(operatingYear, YearRecords.REPORT_RECALLED)
                 .with("item", item.id().toString())
                 .with("grounds", grounds));
     }

@@ -5,7 +5,7 @@ import java.util.List;
 import org.hito.operation.plan.YearAction;
 
 /** The year of an initiative that is not closed, with the actions of its plan. */
-public record RunningYear(Year year, List<YearAction> actions) {
+public record RunningYear(OperatingYear year, List<YearAction> actions) {
 
     public long done() {
         return actions.stream().filter(YearAction::done).count();

@@ -34,17 +34,17 @@ public class RunningYears {
     private record Key(Set<UUID> initiatives) {}
 
     private Map<UUID, RunningYear> load(Collection<UUID> initiatives) {
-        List<Year> years = jdbc.sql(
+        List<OperatingYear> years = jdbc.sql(
                         "SELECT *, year AS number FROM operation_year WHERE initiative = ANY (?) AND status <> 'CLOSED'")
                 .param(initiatives.toArray(UUID[]::new))
-                .query(Rows.of(Year.class))
+                .query(Rows.of(OperatingYear.class))
                 .list();
         if (years.isEmpty()) {
             return Map.of();
         }
         Map<UUID, List<YearAction>> plans =
-                actions.of(years.stream().map(Year::id).toList());
+                actions.of(years.stream().map(OperatingYear::id).toList());
         return years.stream()
-                .collect(toMap(Year::initiative, it -> new RunningYear(it, plans.getOrDefault(it.id(), List.of()))));
+                .collect(toMap(OperatingYear::initiative, it -> new RunningYear(it, plans.getOrDefault(it.id(), List.of()))));
     }
 }

@@ -10,24 +10,24 @@ import org.springframework.stereotype.Component;
 @Component
 class ThisYear implements InitiativeYears {
 
-    private final Years years;
+    private final OperatingYearRepository operatingYearRepository;
     private final YearActions actions;
 
-    ThisYear(Years years, YearActions actions) {
-        this.years = years;
+    ThisYear(OperatingYearRepository operatingYearRepository, YearActions actions) {
+        this.operatingYearRepository = operatingYearRepository;
         this.actions = actions;
     }
 
     @Override
     public List<YearProcess> all(UUID initiative) {
-        return years.of(initiative).stream()
+        return operatingYearRepository.of(initiative).stream()
                 .map(it -> new YearProcess(it.number(), YearModel.ID, it.id()))
                 .toList();
     }
 
     @Override
     public List<OwnedAction> toDo(UUID initiative) {
-        return years.open(initiative).stream()
+        return operatingYearRepository.open(initiative).stream()
                 .flatMap(it -> actions.of(it.id()).stream())
                 .filter(it -> !it.done())
                 .map(it -> new OwnedAction(it.id(), it.name(), it.owner()))

@@ -27,13 +27,13 @@ public class VisibleYears {
 
     /** @param intact whether the content still has the hash that its readers were given */
     @Schema(name = "Frozen")
-    public record Frozen(YearPaper paper, YearView year, boolean intact) {}
+    public record FrozenDocument(YearDocument paper, YearView year, boolean intact) {}
 
     private final InitiativeAccess access;
     private final RoundAccess rounds;
-    private final Years years;
-    private final YearPapers papers;
-    private final YearText text;
+    private final OperatingYearRepository operatingYearRepository;
+    private final YearDocuments papers;
+    private final YearSubmissionTexts text;
     private final RecordCheck records;
     private final JsonMapper json;
     private final Past past;
@@ -41,15 +41,15 @@ public class VisibleYears {
     VisibleYears(
             InitiativeAccess access,
             RoundAccess rounds,
-            Years years,
-            YearPapers papers,
-            YearText text,
+            OperatingYearRepository operatingYearRepository,
+            YearDocuments papers,
+            YearSubmissionTexts text,
             RecordCheck records,
             JsonMapper json,
             Past past) {
         this.access = access;
         this.rounds = rounds;
-        this.years = years;
+        this.operatingYearRepository = operatingYearRepository;
         this.papers = papers;
         this.text = text;
         this.records = records;
@@ -58,16 +58,16 @@ public class VisibleYears {
     }
 
     /** Newest first. */
-    public List<Year> of(UUID id) {
+    public List<OperatingYear> of(UUID id) {
         Initiative initiative = access.visible(id);
         if (access.sight(initiative) == Sight.BODY) {
             rounds.requireDossierAccess(id);
         }
-        return years.of(id);
+        return operatingYearRepository.of(id);
     }
 
-    public Year of(UUID initiative, int number) {
-        return past.one(Year::begunAt, () -> of(initiative).stream()
+    public OperatingYear of(UUID initiative, int number) {
+        return past.one(OperatingYear::begunAt, () -> of(initiative).stream()
                 .filter(it -> it.number() == number)
                 .findFirst()
                 .orElseThrow(() -> new NotFound("problem.year-not-found")));
@@ -78,22 +78,22 @@ public class VisibleYears {
         return access.sight(access.visible(id)) != Sight.BODY || !rounds.areRestricted(id);
     }
 
-    public List<YearPaper> papers(Year year) {
-        return papers.of(year.id());
+    public List<YearDocument> papers(OperatingYear operatingYear) {
+        return papers.of(operatingYear.id());
     }
 
     /** A frozen document as its body received it. */
-    public Frozen paper(UUID initiative, int year, int number) {
+    public FrozenDocument paper(UUID initiative, int year, int number) {
         return past.one(it -> it.paper().at(), () -> known(initiative, year, number));
     }
 
-    private Frozen known(UUID initiative, int year, int number) {
+    private FrozenDocument known(UUID initiative, int year, int number) {
         access.visible(initiative);
-        Year of = years.of(initiative).stream()
+        OperatingYear of = operatingYearRepository.of(initiative).stream()
                 .filter(it -> it.number() == year)
                 .findFirst()
                 .orElseThrow(() -> new NotFound("problem.year-not-found"));
-        YearPaper paper = papers.of(of.id()).stream()
+        YearDocument paper = papers.of(of.id()).stream()
                 .filter(it -> it.number() == number)
                 .findFirst()
                 .orElseThrow(() -> missing(of, number));
@@ -101,27 +101,27 @@ public class VisibleYears {
             rounds.requireDocumentAccess(paper.item());
         }
         try {
-            return new Frozen(paper, json.readValue(paper.content(), YearView.class), paper.intact());
+            return new FrozenDocument(paper, json.readValue(paper.content(), YearView.class), paper.intact());
         } catch (JacksonException spoiled) {
-            throw PaperChanged.unreadable(text.paper(paper.kind(), year));
+            throw YearDocumentChanged.unreadable(text.paper(paper.kind(), year));
         }
     }
 
     /** Distinguishes a submitted document that was deleted outside Hito from one that never existed. */
-    private ProblemException missing(Year year, int number) {
-        String path = "/initiatives/%s/years/%d/papers/%d".formatted(year.initiative(), year.number(), number);
-        return records.in(Set.of(AuditStream.initiative(year.initiative())), Set.of(PaperRecords.PAPER)).stream()
+    private ProblemException missing(OperatingYear operatingYear, int number) {
+        String path = "/initiatives/%s/years/%d/papers/%d".formatted(operatingYear.initiative(), operatingYear.number(), number);
+        return records.in(Set.of(AuditStream.initiative(operatingYear.initiative())), Set.of(YearDocumentRecords.PAPER)).stream()
                 .filter(it -> path.equals(it.path()) && it.table() == null)
                 .findFirst()
                 .<ProblemException>map(it -> {
                     Ids.find(it.ids().getOrDefault("item", "")).ifPresent(rounds::requireDocumentAccess);
-                    return PaperChanged.gone(path);
+                    return YearDocumentChanged.gone(path);
                 })
                 .orElseGet(() -> new NotFound("problem.year-not-found"));
     }
 
     /** The document's title, in the reader's language. */
-    public String title(Frozen paper) {
+    public String title(FrozenDocument paper) {
         return text.paper(paper.paper().kind(), paper.year().year());
     }
 }

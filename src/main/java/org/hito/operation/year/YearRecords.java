@@ -46,7 +46,7 @@ public class YearRecords implements RecordDeclaration {
     private static final String HELD = "initiative.held";
     private static final String REPORTED = "quartersReported";
 
-    /** The fields of a year's state, as {@link YearTrail#standing} logs them. */
+    /** The fields of a year's state, as {@link YearAuditWriter#withState} logs them. */
     private static final List<String> STANDING =
             List.of("goal", "lastOutcome", "councilRemarks", "approvedAt", "closedAt");
 

@@ -4,7 +4,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.LocalDate;
 import java.util.List;
-import org.hito.operation.plan.WaitOrder;
+import org.hito.operation.plan.ActionDependencies;
 import org.hito.operation.plan.YearAction;
 import org.hito.results.design.DesignedPart;
 import org.hito.workflow.task.DoneStep;
@@ -25,12 +25,12 @@ public record YearView(
         @Nullable String goal,
         List<YearAction> actions,
         List<Quarter> quarters,
-        List<Rated> factors,
+        List<FactorRating> factors,
         @Nullable Evaluation evaluation,
         @Nullable String summary,
-        @Nullable Designed design,
-        @Nullable List<Compared> compared,
-        @Nullable End end,
+        @Nullable EvaluationDesignSummary design,
+        @Nullable List<IndicatorComparison> compared,
+        @Nullable Closure end,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<DoneStep> steps) {
 
     /**
@@ -48,7 +48,7 @@ public record YearView(
 
     /** @param rating GOOD, MIXED or POOR */
     @Schema(name = "Rated")
-    public record Rated(Factor factor, String rating, String evidence) {
+    public record FactorRating(SustainabilityFactor factor, String rating, String evidence) {
 
         boolean weak() {
             return rating.equals("POOR");
@@ -60,18 +60,18 @@ public record YearView(
 
     /** The initiative and its cluster are evaluated separately. */
     @Schema(name = "Designed")
-    public record Designed(DesignedPart initiative, DesignedPart cluster) {}
+    public record EvaluationDesignSummary(DesignedPart initiative, DesignedPart cluster) {}
 
     /**
      * @param said the result in a sentence
      * @param trust how reliable it is
      */
     @Schema(name = "Compared")
-    public record Compared(String indicator, String said, String trust) {}
+    public record IndicatorComparison(String indicator, String said, String trust) {}
 
     /** @param farewell what the initiative leaves behind */
     @Schema(name = "End")
-    public record End(LocalDate on, String farewell, List<SettledMatter> matters) {}
+    public record Closure(LocalDate on, String farewell, List<SettledItem> matters) {}
 
     /**
      * An item that was open at the closure.
@@ -80,18 +80,18 @@ public record YearView(
      * @param keeper who is responsible for it now
      */
     @Schema(name = "SettledMatter")
-    public record SettledMatter(String matter, String fate, String keeper) {}
+    public record SettledItem(String matter, String fate, String keeper) {}
 
     /** An action's predecessors: those that it names, and the previous action if it follows that one. */
     public List<YearAction> awaited(YearAction action) {
-        return WaitOrder.of(actions).awaited().get(actions.indexOf(action)).stream()
+        return ActionDependencies.of(actions).awaited().get(actions.indexOf(action)).stream()
                 .map(actions::get)
                 .toList();
     }
 
     /** The unfinished predecessors of an action that is in progress. */
     public List<YearAction> notAwaited(YearAction action) {
-        return WaitingActions.notAwaited(actions, action);
+        return UnfinishedPredecessors.notAwaited(actions, action);
     }
 
     /** Whether any of its actions waits for another. */

@@ -17,10 +17,10 @@ class YearWaivers {
     static final String LINE = "migration.waiver-line";
 
     private final StepWaivers waivers;
-    private final YearText text;
+    private final YearSubmissionTexts text;
     private final JdbcClient jdbc;
 
-    YearWaivers(StepWaivers waivers, YearText text, JdbcClient jdbc) {
+    YearWaivers(StepWaivers waivers, YearSubmissionTexts text, JdbcClient jdbc) {
         this.waivers = waivers;
         this.text = text;
         this.jdbc = jdbc;

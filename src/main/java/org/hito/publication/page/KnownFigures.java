@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import org.hito.finance.totals.Funding;
 import org.hito.finance.totals.FundingOfInitiative;
 import org.hito.operation.year.VisibleYears;
-import org.hito.operation.year.Year;
+import org.hito.operation.year.OperatingYear;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.ActorRegister;
 import org.hito.organisation.register.RegisteredActor;
@@ -126,7 +126,7 @@ public class KnownFigures {
                 .toList();
     }
 
-    private ApprovedYear approved(Year it) {
+    private ApprovedYear approved(OperatingYear it) {
         return new ApprovedYear(it.number(), calendar.dayOf(Objects.requireNonNull(it.approvedAt())));
     }
 }

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.hito.initiative.Initiative;
 import org.hito.operation.year.VisibleYears;
-import org.hito.operation.year.Year;
+import org.hito.operation.year.OperatingYear;
 import org.hito.workflow.prefill.GivenAnswers;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -43,7 +43,7 @@ class KnownTexts {
                 .filter(it -> it.length() <= READABLE)
                 .ifPresent(it -> known.put("about", it));
         years.of(id).stream()
-                .map(Year::goal)
+                .map(OperatingYear::goal)
                 .filter(Objects::nonNull)
                 .findFirst()
                 .filter(it -> it.length() <= READABLE)

@@ -29,7 +29,7 @@ class VotesEndWithInitiativeTest {
     PutToVote council;
 
     @Autowired
-    OutlivedVotes outlived;
+    OrphanedVoteCleanup outlived;
 
     @Autowired
     RoundList rounds;

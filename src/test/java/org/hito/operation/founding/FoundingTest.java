@@ -57,10 +57,10 @@ class FoundingTest {
     Bodies bodies;
 
     @Autowired
-    FoundedSoFar soFar;
+    FoundingProgress soFar;
 
     @Autowired
-    EarlierDesigns earlier;
+    FoundingBackfill earlier;
 
     @Autowired
     DirectorHandover direction;
@@ -118,13 +118,13 @@ class FoundingTest {
         assertThat(scene.waiting(stage)).containsExactly("record-launch");
 
         scene.as(stage.director(), () -> {
-            commands.run(TakeUpFounding.class, Target.of(stage.initiative()).with("thing", Founded.ADVISERS));
+            commands.run(ReopenFounding.class, Target.of(stage.initiative()).with("thing", Founded.ADVISERS));
             return stage;
         });
         assertThat(scene.waiting(stage)).contains("name-advisers");
         assertThatThrownBy(() -> scene.as(stage.director(), () -> {
                     commands.run(
-                            TakeUpFounding.class, Target.of(stage.initiative()).with("thing", Founded.ADVISERS));
+                            ReopenFounding.class, Target.of(stage.initiative()).with("thing", Founded.ADVISERS));
                     return stage;
                 }))
                 .isInstanceOf(StateMoved.class);

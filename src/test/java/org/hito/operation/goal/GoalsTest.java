@@ -18,7 +18,7 @@ import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.journey.DownloadedText;
 import org.hito.operation.plan.StrategicAxis;
 import org.hito.operation.plan.YearAction;
-import org.hito.operation.year.WorkYear;
+import org.hito.operation.year.YearLifecycle;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;
@@ -47,7 +47,7 @@ class GoalsTest {
     CreationScene scene;
 
     @Autowired
-    WorkYear work;
+    YearLifecycle work;
 
     @Autowired
     Goals goals;

@@ -69,7 +69,7 @@ class ActionMoveTest {
         assertThat(moved(List.of(visit, opening, study, laboratory), true))
                 .extracting(it -> it.after().name(), ActionMove::workingDays)
                 .containsExactly(tuple("Estudio", 2), tuple("Visita", 1), tuple("Apertura", 1));
-        assertThat(new WaitOrder(List.of(Set.of(1), Set.of(0), Set.of())).stuck())
+        assertThat(new ActionDependencies(List.of(Set.of(1), Set.of(0), Set.of())).firstBlockedByCycle())
                 .contains(0);
     }
 

@@ -46,7 +46,7 @@ class YearPagesTest {
     Commands commands;
 
     @Autowired
-    Years years;
+    OperatingYearRepository operatingYearRepository;
 
     @Autowired
     YearActions actions;
@@ -60,40 +60,40 @@ class YearPagesTest {
     @Test
     void the_life_of_an_initiative_leads_to_its_years_also_when_it_is_over() {
         Stage stage = scene.registered();
-        Year year = begun(stage);
+        OperatingYear operatingYear = begun(stage);
         String life = "/initiatives/" + stage.initiative() + "/diagram";
-        String own = diagram(stage, life, year);
+        String own = diagram(stage, life, operatingYear);
         assertThat(page(stage, own)).contains("UserTask_PlanYear");
 
         scene.as(stage.director(), () -> {
             commands.run(
                     WithdrawInitiative.class, Target.of(stage.initiative()), ReasonAndDateRequest.of("Nadie la sostiene", null));
-            return year;
+            return operatingYear;
         });
 
-        assertThat(diagram(stage, life, year)).isEqualTo(own);
+        assertThat(diagram(stage, life, operatingYear)).isEqualTo(own);
         assertThat(page(stage, own)).contains("UserTask_PlanYear");
     }
 
     @Test
     void an_action_says_what_it_costs_and_how_it_is_measured() {
         Stage stage = scene.registered();
-        Year year = begun(stage);
+        OperatingYear operatingYear = begun(stage);
         YearAction mission = YearAction.planned(
                 StrategicAxis.values()[0],
                 "Misión a Panamá",
                 "Diez contactos",
                 "Ana",
-                LocalDate.of(year.number(), 2, 1),
-                LocalDate.of(year.number(), 3, 1),
+                LocalDate.of(operatingYear.number(), 2, 1),
+                LocalDate.of(operatingYear.number(), 3, 1),
                 false,
                 BigDecimal.valueOf(12_000_000),
                 "Exportaciones");
         scene.inTransaction(() -> {
-            actions.plan(year.id(), List.of(mission));
+            actions.plan(operatingYear.id(), List.of(mission));
             return mission;
         });
-        String path = "/initiatives/" + stage.initiative() + "/years/" + year.number();
+        String path = "/initiatives/" + stage.initiative() + "/years/" + operatingYear.number();
 
         for (String page : List.of(path, path + "/actions/" + mission.id())) {
             assertThat(page(stage, page)).contains("Costo: 12.000.000 COP", "Se mide con «Exportaciones»");
@@ -103,24 +103,24 @@ class YearPagesTest {
     @Test
     void an_action_is_added_only_to_a_running_year() {
         Stage stage = scene.registered();
-        Year year = begun(stage);
+        OperatingYear operatingYear = begun(stage);
         String plan = "/initiatives/" + stage.initiative() + "/years";
         assertThat(page(stage, plan)).doesNotContain("/actions/new");
-        addAction(stage, 409, "Antes de aprobar", year.first(), year.last());
+        addAction(stage, 409, "Antes de aprobar", operatingYear.first(), operatingYear.last());
         scene.as(
                 stage.director(),
                 () -> scene.inTransaction(() -> {
-                    Year approved = years.change(year.id(), it -> it.decided(Outcome.APPROVED, null, it.begunAt()));
-                    auditLog.record(YearTrail.standing(approved, "operation.year-decided")
+                    OperatingYear approved = operatingYearRepository.change(operatingYear.id(), it -> it.decided(Outcome.APPROVED, null, it.begunAt()));
+                    auditLog.record(YearAuditWriter.withState(approved, "operation.year-decided")
                             .with("outcome", "APPROVED"));
                     return approved;
                 }));
 
-        addAction(stage, 422, "Fechas invertidas", year.last(), year.first());
-        addAction(stage, 302, "Rueda de negocios", year.first(), year.last());
-        addAction(stage, 302, "Feria", year.first(), year.last());
+        addAction(stage, 422, "Fechas invertidas", operatingYear.last(), operatingYear.first());
+        addAction(stage, 302, "Rueda de negocios", operatingYear.first(), operatingYear.last());
+        addAction(stage, 302, "Feria", operatingYear.first(), operatingYear.last());
 
-        assertThat(actions.of(year.id())).extracting(YearAction::name).containsExactly("Rueda de negocios", "Feria");
+        assertThat(actions.of(operatingYear.id())).extracting(YearAction::name).containsExactly("Rueda de negocios", "Feria");
         assertThat(page(stage, plan)).contains("/actions/new", "12.500.000 COP");
         assertThat(page(stage, "/initiatives/" + stage.initiative() + "/history"))
                 .contains("agregó la acción «Feria»");
@@ -142,7 +142,7 @@ class YearPagesTest {
                         .param("money", "12,5 millones"));
     }
 
-    private Year begun(Stage stage) {
+    private OperatingYear begun(Stage stage) {
         jdbc.sql("UPDATE initiative SET status = 'OPERATING' WHERE id = ?")
                 .param(stage.initiative())
                 .update();
@@ -150,15 +150,15 @@ class YearPagesTest {
                 stage.director(),
                 () -> scene.inTransaction(() -> {
                     begin.execute(stage.initiative());
-                    return years.open(stage.initiative()).orElseThrow();
+                    return operatingYearRepository.open(stage.initiative()).orElseThrow();
                 }));
     }
 
     /** The address to which the line of that year leads. */
-    private String diagram(Stage stage, String life, Year year) {
+    private String diagram(Stage stage, String life, OperatingYear operatingYear) {
         String page = page(stage, life);
-        assertThat(page).contains("Año " + year.number());
-        String before = page.substring(0, page.indexOf(">Año " + year.number()));
+        assertThat(page).contains("Año " + operatingYear.number());
+        String before = page.substring(0, page.indexOf(">Año " + operatingYear.number()));
         return before.substring(before.lastIndexOf(life), before.lastIndexOf('"'));
     }
 

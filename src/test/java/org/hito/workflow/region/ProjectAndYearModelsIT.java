@@ -21,8 +21,8 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.RecordCheck;
 import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationScene.Stage;
-import org.hito.operation.year.YearDays;
-import org.hito.operation.year.Years;
+import org.hito.operation.year.YearDueDates;
+import org.hito.operation.year.OperatingYearRepository;
 import org.hito.project.proposal.ProposeProjectStart;
 import org.hito.project.register.Gate;
 import org.hito.project.register.ProjectStatus;
@@ -49,10 +49,10 @@ class ProjectAndYearModelsIT extends ReleaseTestBase {
     Projects projects;
 
     @Autowired
-    Years years;
+    OperatingYearRepository operatingYearRepository;
 
     @Autowired
-    YearDays days;
+    YearDueDates days;
 
     @Autowired
     RecordCheck recordCheck;
@@ -145,7 +145,7 @@ class ProjectAndYearModelsIT extends ReleaseTestBase {
 
         assertThat(creation.waiting(stage)).contains("review-factors").doesNotContain("report-quarter");
         String page = "/initiatives/" + stage.initiative() + "/years/"
-                + years.of(stage.initiative()).get(0).number();
+                + operatingYearRepository.of(stage.initiative()).get(0).number();
         assertThat(Answer.of(mvc, 200, get(page).param("lang", "es").with(as.visitor(stage.director()))))
                 .contains("Primer semestre", "Segundo semestre");
         assertThat(creation.trail(stage)).containsOnlyOnce("operation.year-periods-changed");
@@ -153,7 +153,7 @@ class ProjectAndYearModelsIT extends ReleaseTestBase {
     }
 
     private Month dueMonth(Stage stage) {
-        return days.due(years.of(stage.initiative()).get(0))
+        return days.due(operatingYearRepository.of(stage.initiative()).get(0))
                 .atZone(ZoneOffset.UTC)
                 .getMonth();
     }

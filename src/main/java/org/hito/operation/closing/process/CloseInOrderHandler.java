@@ -7,9 +7,9 @@ import java.util.UUID;
 import org.hito.command.Irreversible;
 import org.hito.initiative.OpenItemsAtClosure.OpenItem;
 import org.hito.initiative.ClosureOutcome;
-import org.hito.operation.closing.CloseInOrder;
-import org.hito.operation.closing.CloseInOrder.Decided;
-import org.hito.operation.closing.OpenMatters;
+import org.hito.operation.closing.WindUpInitiative;
+import org.hito.operation.closing.WindUpInitiative.ItemOutcome;
+import org.hito.operation.closing.ClosureOpenItems;
 import org.hito.operation.closing.process.CloseInOrderForm.Row;
 import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.FormPrefill;
@@ -24,11 +24,11 @@ import tools.jackson.databind.node.ObjectNode;
 @Irreversible("confirm.close-initiative")
 class CloseInOrderHandler implements FormHandler<CloseInOrderForm> {
 
-    private final OpenMatters matters;
-    private final CloseInOrder close;
+    private final ClosureOpenItems matters;
+    private final WindUpInitiative close;
     private final JsonMapper json;
 
-    CloseInOrderHandler(OpenMatters matters, CloseInOrder close, JsonMapper json) {
+    CloseInOrderHandler(ClosureOpenItems matters, WindUpInitiative close, JsonMapper json) {
         this.matters = matters;
         this.close = close;
         this.json = json;
@@ -50,7 +50,7 @@ class CloseInOrderHandler implements FormHandler<CloseInOrderForm> {
 
     @Override
     public Map<String, Object> submitted(TaskFacts task, CloseInOrderForm form) {
-        List<Decided> decided = new ArrayList<>();
+        List<ItemOutcome> decided = new ArrayList<>();
         decide(matters.money(task.initiativeId()), true, form.money() == null ? List.of() : form.money(), decided);
         decide(matters.of(task.initiativeId()), false, form.matters(), decided);
         close.execute(UUID.fromString(task.businessKey()), decided, form.farewell());
@@ -58,7 +58,7 @@ class CloseInOrderHandler implements FormHandler<CloseInOrderForm> {
     }
 
     /** Matches rows to open items by their text, because items may have changed since the form was loaded. */
-    private static void decide(List<OpenItem> open, boolean money, List<Row> rows, List<Decided> decided) {
+    private static void decide(List<OpenItem> open, boolean money, List<Row> rows, List<ItemOutcome> decided) {
         List<Row> left = new ArrayList<>(rows);
         for (OpenItem it : open) {
             left.stream()
@@ -66,7 +66,7 @@ class CloseInOrderHandler implements FormHandler<CloseInOrderForm> {
                     .findFirst()
                     .ifPresent(row -> {
                         left.remove(row);
-                        decided.add(new Decided(it.things(), money, new ClosureOutcome(row.fate(), row.keeper())));
+                        decided.add(new ItemOutcome(it.things(), money, new ClosureOutcome(row.fate(), row.keeper())));
                     });
         }
     }

@@ -2,7 +2,7 @@ package org.hito.operation.continuity.process;
 
 import java.util.Map;
 import java.util.UUID;
-import org.hito.operation.continuity.PrepareEnds;
+import org.hito.operation.continuity.BackingPreparations;
 import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
@@ -11,15 +11,15 @@ import org.springframework.stereotype.Component;
 @Component
 class PrepareComingEndHandler implements FormHandler<PrepareComingEndForm> {
 
-    private final PrepareEnds ends;
+    private final BackingPreparations ends;
 
-    PrepareComingEndHandler(PrepareEnds ends) {
+    PrepareComingEndHandler(BackingPreparations ends) {
         this.ends = ends;
     }
 
     @Override
     public Map<String, Object> submitted(TaskFacts task, PrepareComingEndForm form) {
-        ends.asked(UUID.fromString(task.businessKey()), form.prepared());
+        ends.prepareFromTask(UUID.fromString(task.businessKey()), form.prepared());
         return Map.of();
     }
 }

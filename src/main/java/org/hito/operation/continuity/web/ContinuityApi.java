@@ -2,7 +2,7 @@ package org.hito.operation.continuity.web;
 
 import io.swagger.v3.oas.annotations.Operation;
 import java.util.List;
-import org.hito.operation.continuity.PrepareEnds;
+import org.hito.operation.continuity.BackingPreparations;
 import org.hito.platform.Ids;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -14,14 +14,14 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/initiatives/{id}/continuity")
 class ContinuityApi {
 
-    private final PrepareEnds ends;
+    private final BackingPreparations ends;
 
-    ContinuityApi(PrepareEnds ends) {
+    ContinuityApi(BackingPreparations ends) {
         this.ends = ends;
     }
 
     /** @param items earliest end first */
-    record ContinuityJson(List<PrepareEnds.Line> items) {}
+    record ContinuityJson(List<BackingPreparations.Line> items) {}
 
     @GetMapping
     @Operation(summary = "List an initiative's sources of support and their end dates")

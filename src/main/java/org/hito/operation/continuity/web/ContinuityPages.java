@@ -13,9 +13,9 @@ import org.hito.initiative.InitiativeFrames;
 import org.hito.operation.continuity.AddBacking;
 import org.hito.operation.continuity.Backing;
 import org.hito.operation.continuity.PrepareBackingEnd;
-import org.hito.operation.continuity.PrepareEnds;
-import org.hito.operation.continuity.SentBacking;
-import org.hito.operation.continuity.SentPreparation;
+import org.hito.operation.continuity.BackingPreparations;
+import org.hito.operation.continuity.BackingRequest;
+import org.hito.operation.continuity.BackingPreparationRequest;
 import org.hito.platform.Ids;
 import org.hito.platform.InvalidData;
 import org.jspecify.annotations.Nullable;
@@ -34,12 +34,12 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 @RequestMapping("/initiatives/{id}/continuity")
 class ContinuityPages {
 
-    private final PrepareEnds ends;
+    private final BackingPreparations ends;
     private final InitiativeFrames frames;
     private final InitiativeAccess access;
     private final Commands commands;
 
-    ContinuityPages(PrepareEnds ends, InitiativeFrames frames, InitiativeAccess access, Commands commands) {
+    ContinuityPages(BackingPreparations ends, InitiativeFrames frames, InitiativeAccess access, Commands commands) {
         this.ends = ends;
         this.frames = frames;
         this.access = access;
@@ -60,7 +60,7 @@ class ContinuityPages {
             HttpServletResponse response,
             Model model,
             RedirectAttributes flash) {
-        SentBacking sent = new SentBacking(kind, name, day, null);
+        BackingRequest sent = new BackingRequest(kind, name, day, null);
         model.addAttribute("sent", sent);
         return done(
                 id,
@@ -89,7 +89,7 @@ class ContinuityPages {
                 model,
                 flash,
                 it -> commands.run(
-                        PrepareBackingEnd.class, it.with("backing", of), new SentPreparation(prepared, null)));
+                        PrepareBackingEnd.class, it.with("backing", of), new BackingPreparationRequest(prepared, null)));
     }
 
     private String done(

@@ -5,7 +5,7 @@ import java.util.Objects;
 import java.util.UUID;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.delegate.JavaDelegate;
-import org.hito.operation.founding.FoundDesigned;
+import org.hito.operation.founding.FoundDesignedStructures;
 import org.hito.project.group.FormWorkingGroupForm;
 import org.springframework.stereotype.Component;
 
@@ -13,19 +13,19 @@ import org.springframework.stereotype.Component;
 @Component
 class FormGroupsDelegate implements JavaDelegate {
 
-    private final Confirmed confirmed;
-    private final FoundDesigned found;
+    private final SubmittedFoundingForms submittedFoundingForms;
+    private final FoundDesignedStructures found;
 
-    FormGroupsDelegate(Confirmed confirmed, FoundDesigned found) {
-        this.confirmed = confirmed;
+    FormGroupsDelegate(SubmittedFoundingForms submittedFoundingForms, FoundDesignedStructures found) {
+        this.submittedFoundingForms = submittedFoundingForms;
         this.found = found;
     }
 
     @Override
     public void execute(DelegateExecution execution) {
         String founding = execution.getProcessBusinessKey();
-        ProposeGroupsForm form = confirmed.newest(founding, "propose-groups", ProposeGroupsForm.class);
-        found.groups(
+        ProposeGroupsForm form = submittedFoundingForms.newest(founding, "propose-groups", ProposeGroupsForm.class);
+        found.formGroups(
                 UUID.fromString(founding),
                 Objects.requireNonNullElse(form.groups(), List.<ProposeGroupsForm.Row>of()).stream()
                         .map(it -> new FormWorkingGroupForm(it.theme(), it.purpose(), it.members()))

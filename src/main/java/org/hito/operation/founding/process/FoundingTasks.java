@@ -7,7 +7,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.initiative.TeamRole;
 import org.hito.operation.founding.Founding;
-import org.hito.operation.founding.FoundingDays;
+import org.hito.operation.founding.FoundingDueDates;
 import org.hito.operation.founding.FoundingModel;
 import org.hito.operation.founding.Foundings;
 import org.hito.workflow.task.TaskScope;
@@ -19,9 +19,9 @@ import org.springframework.stereotype.Component;
 class FoundingTasks implements TaskScopes {
 
     private final Foundings foundings;
-    private final FoundingDays days;
+    private final FoundingDueDates days;
 
-    FoundingTasks(Foundings foundings, FoundingDays days) {
+    FoundingTasks(Foundings foundings, FoundingDueDates days) {
         this.foundings = foundings;
         this.days = days;
     }

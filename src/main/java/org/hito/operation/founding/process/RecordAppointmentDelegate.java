@@ -3,25 +3,25 @@ package org.hito.operation.founding.process;
 import java.util.UUID;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.delegate.JavaDelegate;
-import org.hito.operation.founding.FoundDesigned;
+import org.hito.operation.founding.FoundDesignedStructures;
 import org.springframework.stereotype.Component;
 
 /** Records the director's appointment. */
 @Component
 class RecordAppointmentDelegate implements JavaDelegate {
 
-    private final Confirmed confirmed;
-    private final FoundDesigned found;
+    private final SubmittedFoundingForms submittedFoundingForms;
+    private final FoundDesignedStructures found;
 
-    RecordAppointmentDelegate(Confirmed confirmed, FoundDesigned found) {
-        this.confirmed = confirmed;
+    RecordAppointmentDelegate(SubmittedFoundingForms submittedFoundingForms, FoundDesignedStructures found) {
+        this.submittedFoundingForms = submittedFoundingForms;
         this.found = found;
     }
 
     @Override
     public void execute(DelegateExecution execution) {
         String founding = execution.getProcessBusinessKey();
-        AppointDirectorForm term = confirmed.newest(founding, "appoint-director", AppointDirectorForm.class);
-        found.direction(UUID.fromString(founding), term.profile(), term.since(), term.until());
+        AppointDirectorForm term = submittedFoundingForms.newest(founding, "appoint-director", AppointDirectorForm.class);
+        found.appointDirector(UUID.fromString(founding), term.profile(), term.since(), term.until());
     }
 }

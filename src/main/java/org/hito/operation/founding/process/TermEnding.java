@@ -3,7 +3,7 @@ package org.hito.operation.founding.process;
 import java.util.Date;
 import java.util.UUID;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
-import org.hito.operation.founding.FoundingDays;
+import org.hito.operation.founding.FoundingDueDates;
 import org.hito.operation.founding.Foundings;
 import org.hito.workflow.engine.ModelBean;
 import org.springframework.stereotype.Component;
@@ -13,14 +13,14 @@ import org.springframework.stereotype.Component;
 public class TermEnding implements ModelBean {
 
     private final Foundings foundings;
-    private final FoundingDays days;
+    private final FoundingDueDates days;
 
-    TermEnding(Foundings foundings, FoundingDays days) {
+    TermEnding(Foundings foundings, FoundingDueDates days) {
         this.foundings = foundings;
         this.days = days;
     }
 
     public Date of(DelegateExecution execution) {
-        return Date.from(days.ahead(foundings.get(UUID.fromString(execution.getProcessBusinessKey()))));
+        return Date.from(days.renewalStart(foundings.get(UUID.fromString(execution.getProcessBusinessKey()))));
     }
 }

@@ -3,16 +3,16 @@ package org.hito.operation.year.process;
 import java.util.UUID;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.delegate.JavaDelegate;
-import org.hito.operation.year.WorkYear;
+import org.hito.operation.year.YearLifecycle;
 import org.springframework.stereotype.Component;
 
 /** Closes the year, which begins the next one. */
 @Component
 class CloseYearDelegate implements JavaDelegate {
 
-    private final WorkYear work;
+    private final YearLifecycle work;
 
-    CloseYearDelegate(WorkYear work) {
+    CloseYearDelegate(YearLifecycle work) {
         this.work = work;
     }
 

@@ -4,22 +4,22 @@ import java.util.Optional;
 import java.util.UUID;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.delegate.JavaDelegate;
-import org.hito.operation.year.AskAboutYear;
+import org.hito.operation.year.YearSubmissions;
 import org.springframework.stereotype.Component;
 
 /** Consults the advisory council on the plan. The request's id is the business key of the consultation that follows. */
 @Component
 class ConsultOnPlanDelegate implements JavaDelegate {
 
-    private final AskAboutYear ask;
+    private final YearSubmissions ask;
 
-    ConsultOnPlanDelegate(AskAboutYear ask) {
+    ConsultOnPlanDelegate(YearSubmissions ask) {
         this.ask = ask;
     }
 
     @Override
     public void execute(DelegateExecution execution) {
-        Optional<UUID> request = ask.advisers(UUID.fromString(execution.getProcessBusinessKey()));
+        Optional<UUID> request = ask.consultAdvisers(UUID.fromString(execution.getProcessBusinessKey()));
         execution.setVariable("advised", request.isPresent());
         request.ifPresent(it -> execution.setVariable("opinionRequestId", it.toString()));
     }

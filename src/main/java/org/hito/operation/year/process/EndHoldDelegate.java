@@ -4,7 +4,7 @@ import java.util.UUID;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.hito.initiative.InitiativeHoldExpired;
-import org.hito.operation.year.Years;
+import org.hito.operation.year.OperatingYearRepository;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
 
@@ -12,17 +12,17 @@ import org.springframework.stereotype.Component;
 @Component
 class EndHoldDelegate implements JavaDelegate {
 
-    private final Years years;
+    private final OperatingYearRepository operatingYearRepository;
     private final ApplicationEventPublisher events;
 
-    EndHoldDelegate(Years years, ApplicationEventPublisher events) {
-        this.years = years;
+    EndHoldDelegate(OperatingYearRepository operatingYearRepository, ApplicationEventPublisher events) {
+        this.operatingYearRepository = operatingYearRepository;
         this.events = events;
     }
 
     @Override
     public void execute(DelegateExecution execution) {
         UUID year = UUID.fromString(execution.getProcessBusinessKey());
-        events.publishEvent(new InitiativeHoldExpired(years.get(year).initiative()));
+        events.publishEvent(new InitiativeHoldExpired(operatingYearRepository.get(year).initiative()));
     }
 }

@@ -2,8 +2,8 @@ package org.hito.operation.year.process;
 
 import java.util.Map;
 import java.util.UUID;
-import org.hito.operation.year.Year;
-import org.hito.operation.year.Years;
+import org.hito.operation.year.OperatingYear;
+import org.hito.operation.year.OperatingYearRepository;
 import org.hito.results.design.DesignWords;
 import org.hito.results.design.EvaluationDesigns;
 import org.hito.workflow.task.FormHandler;
@@ -18,15 +18,15 @@ import tools.jackson.databind.json.JsonMapper;
 @Component
 class EvaluateYearHandler implements FormHandler<EvaluateYearForm> {
 
-    private final Years years;
+    private final OperatingYearRepository operatingYearRepository;
     private final EvaluationDesigns designs;
     private final DesignWords words;
     private final MessageSource messages;
     private final JsonMapper json;
 
     EvaluateYearHandler(
-            Years years, EvaluationDesigns designs, DesignWords words, MessageSource messages, JsonMapper json) {
-        this.years = years;
+            OperatingYearRepository operatingYearRepository, EvaluationDesigns designs, DesignWords words, MessageSource messages, JsonMapper json) {
+        this.operatingYearRepository = operatingYearRepository;
         this.designs = designs;
         this.words = words;
         this.messages = messages;
@@ -35,12 +35,12 @@ class EvaluateYearHandler implements FormHandler<EvaluateYearForm> {
 
     @Override
     public FormPrefill prefill(TaskFacts task) {
-        Year year = years.get(UUID.fromString(task.businessKey()));
-        String design = designs.last(year.initiative())
+        OperatingYear operatingYear = operatingYearRepository.get(UUID.fromString(task.businessKey()));
+        String design = designs.last(operatingYear.initiative())
                 .map(words::told)
                 .orElseGet(
                         () -> messages.getMessage("operation.design.missing", null, LocaleContextHolder.getLocale()));
-        return FormPrefill.of(json.createObjectNode().put("design", design).put("goal", year.goal()));
+        return FormPrefill.of(json.createObjectNode().put("design", design).put("goal", operatingYear.goal()));
     }
 
     @Override

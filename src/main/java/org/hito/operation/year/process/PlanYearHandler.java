@@ -12,12 +12,12 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.hito.form.FieldError;
-import org.hito.operation.plan.WaitOrder;
+import org.hito.operation.plan.ActionDependencies;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.year.PlanDraft;
-import org.hito.operation.year.WorkYear;
-import org.hito.operation.year.Year;
-import org.hito.operation.year.Years;
+import org.hito.operation.year.YearLifecycle;
+import org.hito.operation.year.OperatingYear;
+import org.hito.operation.year.OperatingYearRepository;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.FormPrefill;
@@ -35,13 +35,13 @@ class PlanYearHandler implements FormHandler<PlanYearForm> {
 
     private static final String WAITS_FOR = "actions[%d].waitsFor";
 
-    private final Years years;
+    private final OperatingYearRepository operatingYearRepository;
     private final PlanDraft draft;
-    private final WorkYear work;
+    private final YearLifecycle work;
     private final JsonMapper json;
 
-    PlanYearHandler(Years years, PlanDraft draft, WorkYear work, JsonMapper json) {
-        this.years = years;
+    PlanYearHandler(OperatingYearRepository operatingYearRepository, PlanDraft draft, YearLifecycle work, JsonMapper json) {
+        this.operatingYearRepository = operatingYearRepository;
         this.draft = draft;
         this.work = work;
         this.json = json;
@@ -49,14 +49,14 @@ class PlanYearHandler implements FormHandler<PlanYearForm> {
 
     @Override
     public FormPrefill prefill(TaskFacts task) {
-        Year year = years.get(UUID.fromString(task.businessKey()));
-        List<YearAction> begun = draft.of(year.id());
+        OperatingYear operatingYear = operatingYearRepository.get(UUID.fromString(task.businessKey()));
+        List<YearAction> begun = draft.of(operatingYear.id());
         if (begun.isEmpty()) {
             return FormPrefill.NONE;
         }
         ObjectNode data = json.createObjectNode();
-        if (year.goal() != null) {
-            data.put("goal", year.goal());
+        if (operatingYear.goal() != null) {
+            data.put("goal", operatingYear.goal());
         }
         ArrayNode rows = data.putArray("actions");
         begun.forEach(it -> {
@@ -102,12 +102,12 @@ class PlanYearHandler implements FormHandler<PlanYearForm> {
                 }
             }
         }
-        errors.addAll(waiting(rows));
+        errors.addAll(dependencyErrors(rows));
         return errors;
     }
 
     /** Rejects a dependency on a missing action, a cycle, or a predecessor that ends too late. */
-    static List<FieldError> waiting(JsonNode rows) {
+    static List<FieldError> dependencyErrors(JsonNode rows) {
         List<FieldError> errors = new ArrayList<>();
         List<Set<Integer>> awaited = new ArrayList<>();
         for (int i = 0; i < rows.size(); i++) {
@@ -124,8 +124,8 @@ class PlanYearHandler implements FormHandler<PlanYearForm> {
             awaited.add(before);
         }
         if (errors.isEmpty()) {
-            new WaitOrder(awaited)
-                    .stuck()
+            new ActionDependencies(awaited)
+                    .firstBlockedByCycle()
                     .ifPresentOrElse(
                             it -> errors.add(
                                     new FieldError(WAITS_FOR.formatted(it), "option", Map.of("kind", "circle"))),

@@ -8,10 +8,10 @@ import java.util.UUID;
 import org.hito.form.FieldError;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.plan.YearActions;
-import org.hito.operation.year.ActionStart;
-import org.hito.operation.year.WorkYear;
-import org.hito.operation.year.Year;
-import org.hito.operation.year.Years;
+import org.hito.operation.year.ActionBaselines;
+import org.hito.operation.year.YearLifecycle;
+import org.hito.operation.year.OperatingYear;
+import org.hito.operation.year.OperatingYearRepository;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.FormPrefill;
@@ -26,14 +26,14 @@ import tools.jackson.databind.node.ObjectNode;
 @Component
 class ReportQuarterHandler implements FormHandler<ReportQuarterForm> {
 
-    private final Years years;
+    private final OperatingYearRepository operatingYearRepository;
     private final YearActions actions;
-    private final ActionStart start;
-    private final WorkYear work;
+    private final ActionBaselines start;
+    private final YearLifecycle work;
     private final JsonMapper json;
 
-    ReportQuarterHandler(Years years, YearActions actions, ActionStart start, WorkYear work, JsonMapper json) {
-        this.years = years;
+    ReportQuarterHandler(OperatingYearRepository operatingYearRepository, YearActions actions, ActionBaselines start, YearLifecycle work, JsonMapper json) {
+        this.operatingYearRepository = operatingYearRepository;
         this.actions = actions;
         this.start = start;
         this.work = work;
@@ -57,14 +57,14 @@ class ReportQuarterHandler implements FormHandler<ReportQuarterForm> {
     /** An action cannot start without a baseline for its indicator. */
     @Override
     public List<FieldError> between(TaskFacts task, Answers answers) {
-        Year year = years.get(UUID.fromString(task.businessKey()));
-        List<YearAction> plan = actions.of(year.id());
+        OperatingYear operatingYear = operatingYearRepository.get(UUID.fromString(task.businessKey()));
+        List<YearAction> plan = actions.of(operatingYear.id());
         JsonNode rows = answers.data().path("actions");
         List<FieldError> errors = new ArrayList<>();
         for (int i = 0; i < Math.min(plan.size(), rows.size()); i++) {
             String field = "actions[%d].progress".formatted(i);
             if (rows.get(i).path("progress").asInt(0) > 0) {
-                start.missing(year, plan.get(i))
+                start.missing(operatingYear, plan.get(i))
                         .ifPresent(it -> errors.add(new FieldError(
                                         field, "max", Map.of("kind", "baseline", "limit", 0, "actual", it.indicator()))
                                 .byRule()));
@@ -75,10 +75,10 @@ class ReportQuarterHandler implements FormHandler<ReportQuarterForm> {
 
     @Override
     public Map<String, Object> submitted(TaskFacts task, ReportQuarterForm form) {
-        int left = work.quarter(
+        int left = work.reportPeriod(
                 UUID.fromString(task.businessKey()),
                 Objects.requireNonNullElse(form.actions(), List.<ReportQuarterForm.Row>of()).stream()
-                        .map(it -> new WorkYear.Progress(it.progress(), it.note()))
+                        .map(it -> new YearLifecycle.Progress(it.progress(), it.note()))
                         .toList());
         return Map.of("quartersLeft", left);
     }

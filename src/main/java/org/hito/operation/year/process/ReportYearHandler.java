@@ -2,7 +2,7 @@ package org.hito.operation.year.process;
 
 import java.util.Map;
 import java.util.UUID;
-import org.hito.operation.year.AskAboutYear;
+import org.hito.operation.year.YearSubmissions;
 import org.hito.operation.year.ReportDraft;
 import org.hito.workflow.task.FormEntries;
 import org.hito.workflow.task.FormHandler;
@@ -16,11 +16,11 @@ import tools.jackson.databind.json.JsonMapper;
 class ReportYearHandler implements FormHandler<ReportYearForm> {
 
     private final ReportDraft draft;
-    private final AskAboutYear ask;
+    private final YearSubmissions ask;
     private final JsonMapper json;
     private final FormEntries entries;
 
-    ReportYearHandler(ReportDraft draft, AskAboutYear ask, JsonMapper json, FormEntries entries) {
+    ReportYearHandler(ReportDraft draft, YearSubmissions ask, JsonMapper json, FormEntries entries) {
         this.draft = draft;
         this.ask = ask;
         this.json = json;
@@ -38,7 +38,7 @@ class ReportYearHandler implements FormHandler<ReportYearForm> {
 
     @Override
     public Map<String, Object> submitted(TaskFacts task, ReportYearForm form) {
-        UUID item = ask.reportItem(UUID.fromString(task.businessKey()), form.summary());
+        UUID item = ask.submitReport(UUID.fromString(task.businessKey()), form.summary());
         return Map.of("itemId", item.toString());
     }
 }

@@ -3,10 +3,10 @@ package org.hito.operation.year.process;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.operation.year.Factor;
+import org.hito.operation.year.SustainabilityFactor;
 import org.hito.operation.year.ReadYear;
 import org.hito.operation.year.YearView;
-import org.hito.operation.year.Years;
+import org.hito.operation.year.OperatingYearRepository;
 import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.TaskFacts;
@@ -21,13 +21,13 @@ import tools.jackson.databind.node.ObjectNode;
 @Component
 class ReviewFactorsHandler implements FormHandler<ReviewFactorsForm> {
 
-    private final Years years;
+    private final OperatingYearRepository operatingYearRepository;
     private final ReadYear read;
     private final MessageSource messages;
     private final JsonMapper json;
 
-    ReviewFactorsHandler(Years years, ReadYear read, MessageSource messages, JsonMapper json) {
-        this.years = years;
+    ReviewFactorsHandler(OperatingYearRepository operatingYearRepository, ReadYear read, MessageSource messages, JsonMapper json) {
+        this.operatingYearRepository = operatingYearRepository;
         this.read = read;
         this.messages = messages;
         this.json = json;
@@ -36,15 +36,15 @@ class ReviewFactorsHandler implements FormHandler<ReviewFactorsForm> {
     /** Shows last year's rating beside each factor, so that changes are visible. */
     @Override
     public FormPrefill prefill(TaskFacts task) {
-        List<YearView.Rated> before = years.before(years.get(UUID.fromString(task.businessKey())))
+        List<YearView.FactorRating> before = operatingYearRepository.before(operatingYearRepository.get(UUID.fromString(task.businessKey())))
                 .map(read::factors)
                 .orElse(List.of());
         ObjectNode data = json.createObjectNode();
         ArrayNode rows = data.putArray("factors");
-        for (Factor factor : Factor.values()) {
-            ObjectNode row = rows.addObject().put("factor", text("operation.factor." + factor));
+        for (SustainabilityFactor sustainabilityFactor : SustainabilityFactor.values()) {
+            ObjectNode row = rows.addObject().put("factor", text("operation.factor." + sustainabilityFactor));
             before.stream()
-                    .filter(it -> it.factor() == factor)
+                    .filter(it -> it.factor() == sustainabilityFactor)
                     .findFirst()
                     .ifPresent(it -> row.put("before", text("operation.rating." + it.rating()) + ": " + it.evidence()));
         }

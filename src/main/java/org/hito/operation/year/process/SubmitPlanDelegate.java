@@ -3,8 +3,8 @@ package org.hito.operation.year.process;
 import java.util.UUID;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.delegate.JavaDelegate;
-import org.hito.operation.year.AskAboutYear;
-import org.hito.operation.year.WorkYear;
+import org.hito.operation.year.YearSubmissions;
+import org.hito.operation.year.YearLifecycle;
 import org.hito.workflow.region.ProgressReports;
 import org.springframework.stereotype.Component;
 
@@ -12,10 +12,10 @@ import org.springframework.stereotype.Component;
 @Component
 class SubmitPlanDelegate implements JavaDelegate {
 
-    private final AskAboutYear ask;
-    private final WorkYear work;
+    private final YearSubmissions ask;
+    private final YearLifecycle work;
 
-    SubmitPlanDelegate(AskAboutYear ask, WorkYear work) {
+    SubmitPlanDelegate(YearSubmissions ask, YearLifecycle work) {
         this.ask = ask;
         this.work = work;
     }
@@ -24,7 +24,7 @@ class SubmitPlanDelegate implements JavaDelegate {
     public void execute(DelegateExecution execution) {
         UUID year = UUID.fromString(execution.getProcessBusinessKey());
         work.setPeriods(year, ProgressReports.perYear(execution.getBpmnModelInstance()));
-        UUID item = ask.planItem(year);
+        UUID item = ask.submitPlan(year);
         execution.setVariable("itemId", item.toString());
     }
 }

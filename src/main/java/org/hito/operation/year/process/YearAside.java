@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.hito.operation.plan.YearActions;
-import org.hito.operation.year.ActionStart;
-import org.hito.operation.year.IndicatorWords;
-import org.hito.operation.year.Year;
+import org.hito.operation.year.ActionBaselines;
+import org.hito.operation.year.IndicatorSummaries;
+import org.hito.operation.year.OperatingYear;
 import org.hito.operation.year.YearModel;
-import org.hito.operation.year.Years;
+import org.hito.operation.year.OperatingYearRepository;
 import org.hito.results.comparison.CompareFirms;
 import org.hito.results.comparison.ComparisonWords;
 import org.hito.results.design.EvaluationDesigns;
@@ -25,25 +25,25 @@ class YearAside implements TaskAside {
     private static final String EVALUATION = "evaluate-year";
     private static final String QUARTER = "report-quarter";
 
-    private final Years years;
+    private final OperatingYearRepository operatingYearRepository;
     private final YearActions actions;
-    private final ActionStart start;
-    private final IndicatorWords indicators;
+    private final ActionBaselines start;
+    private final IndicatorSummaries indicators;
     private final CompareFirms compare;
     private final ComparisonWords words;
     private final EvaluationDesigns designs;
     private final MessageSource messages;
 
     YearAside(
-            Years years,
+            OperatingYearRepository operatingYearRepository,
             YearActions actions,
-            ActionStart start,
-            IndicatorWords indicators,
+            ActionBaselines start,
+            IndicatorSummaries indicators,
             CompareFirms compare,
             ComparisonWords words,
             EvaluationDesigns designs,
             MessageSource messages) {
-        this.years = years;
+        this.operatingYearRepository = operatingYearRepository;
         this.actions = actions;
         this.start = start;
         this.indicators = indicators;
@@ -58,24 +58,24 @@ class YearAside implements TaskAside {
         if (!task.process().equals(YearModel.ID)) {
             return List.of();
         }
-        Year year = years.get(UUID.fromString(task.businessKey()));
+        OperatingYear operatingYear = operatingYearRepository.get(UUID.fromString(task.businessKey()));
         List<Line> said = new ArrayList<>();
-        years.lastRemarks(year)
+        operatingYearRepository.lastRemarks(operatingYear)
                 .ifPresent(remarks -> remarks.lines().forEach(line -> said.add(new Line(line, null, null))));
         List<Section> beside = new ArrayList<>();
         if (EVALUATION.equals(task.form())) {
-            beside.add(designed(year));
+            beside.add(designed(operatingYear));
             beside.add(new Section(
                     text("operation.indicators"),
                     true,
-                    indicators.of(year).stream()
+                    indicators.of(operatingYear).stream()
                             .map(it -> new Line(it.name(), it.said(), it.path()))
                             .toList()));
-            beside.add(compared(year));
+            beside.add(compared(operatingYear));
         }
         if (QUARTER.equals(task.form())) {
-            List<Line> missing = actions.of(year.id()).stream()
-                    .flatMap(it -> start.missing(year, it).stream())
+            List<Line> missing = actions.of(operatingYear.id()).stream()
+                    .flatMap(it -> start.missing(operatingYear, it).stream())
                     .distinct()
                     .map(it -> new Line(it.indicator(), text("operation.baseline.say"), it.path()))
                     .toList();
@@ -87,23 +87,23 @@ class YearAside implements TaskAside {
                         text("operation.aside.years"),
                         true,
                         List.of(new Line(
-                                text("operation.aside.read"), null, "/initiatives/" + year.initiative() + "/years")))));
+                                text("operation.aside.read"), null, "/initiatives/" + operatingYear.initiative() + "/years")))));
         return beside;
     }
 
     /** Links to the evaluation design, or prompts for one if it is missing. */
-    private Section designed(Year year) {
-        String path = "/initiatives/" + year.initiative() + "/results/design";
-        Line line = designs.last(year.initiative()).isPresent()
+    private Section designed(OperatingYear operatingYear) {
+        String path = "/initiatives/" + operatingYear.initiative() + "/results/design";
+        Line line = designs.last(operatingYear.initiative()).isPresent()
                 ? new Line(text("operation.design.read"), null, path)
                 : new Line(text("operation.design.say"), text("operation.design.missing"), path + "/change");
         return new Section(text("results.design.title"), true, List.of(line));
     }
 
     /** Shows how participating firms compare with others, and how reliable that is. */
-    private Section compared(Year year) {
-        String path = "/initiatives/" + year.initiative() + "/results/comparison?year=" + year.number();
-        List<Line> lines = new ArrayList<>(compare.of(year.initiative(), year.number()).stream()
+    private Section compared(OperatingYear operatingYear) {
+        String path = "/initiatives/" + operatingYear.initiative() + "/results/comparison?year=" + operatingYear.number();
+        List<Line> lines = new ArrayList<>(compare.of(operatingYear.initiative(), operatingYear.number()).stream()
                 .map(it -> new Line(it.name(), words.said(it) + " " + words.trust(it), path))
                 .toList());
         if (lines.isEmpty()) {

@@ -5,7 +5,7 @@ import java.util.Date;
 import java.util.UUID;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.hito.initiative.Initiatives;
-import org.hito.operation.year.Years;
+import org.hito.operation.year.OperatingYearRepository;
 import org.hito.platform.CommunityCalendar;
 import org.hito.workflow.engine.ModelBean;
 import org.springframework.stereotype.Component;
@@ -14,19 +14,19 @@ import org.springframework.stereotype.Component;
 @Component("yearHeldUntil")
 public class YearHeldUntil implements ModelBean {
 
-    private final Years years;
+    private final OperatingYearRepository operatingYearRepository;
     private final Initiatives initiatives;
     private final CommunityCalendar calendar;
 
-    YearHeldUntil(Years years, Initiatives initiatives, CommunityCalendar calendar) {
-        this.years = years;
+    YearHeldUntil(OperatingYearRepository operatingYearRepository, Initiatives initiatives, CommunityCalendar calendar) {
+        this.operatingYearRepository = operatingYearRepository;
         this.initiatives = initiatives;
         this.calendar = calendar;
     }
 
     public Date of(DelegateExecution execution) {
         UUID year = UUID.fromString(execution.getProcessBusinessKey());
-        LocalDate until = initiatives.get(years.get(year).initiative()).heldUntil();
+        LocalDate until = initiatives.get(operatingYearRepository.get(year).initiative()).heldUntil();
         return Date.from(until == null ? CommunityCalendar.NEVER : calendar.startOf(until));
     }
 }

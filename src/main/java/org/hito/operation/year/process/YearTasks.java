@@ -12,10 +12,10 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.initiative.TeamRole;
 import org.hito.operation.year.ReportingPeriod;
-import org.hito.operation.year.Year;
-import org.hito.operation.year.YearDays;
+import org.hito.operation.year.OperatingYear;
+import org.hito.operation.year.YearDueDates;
 import org.hito.operation.year.YearModel;
-import org.hito.operation.year.Years;
+import org.hito.operation.year.OperatingYearRepository;
 import org.hito.workflow.task.FormEntries;
 import org.hito.workflow.task.TaskRow;
 import org.hito.workflow.task.TaskScope;
@@ -32,13 +32,13 @@ class YearTasks implements TaskScopes, TaskSubjects {
 
     private static final String REPORT = "report-quarter";
 
-    private final Years years;
-    private final YearDays days;
+    private final OperatingYearRepository operatingYearRepository;
+    private final YearDueDates days;
     private final FormEntries entries;
     private final MessageSource texts;
 
-    YearTasks(Years years, YearDays days, FormEntries entries, MessageSource texts) {
-        this.years = years;
+    YearTasks(OperatingYearRepository operatingYearRepository, YearDueDates days, FormEntries entries, MessageSource texts) {
+        this.operatingYearRepository = operatingYearRepository;
         this.days = days;
         this.entries = entries;
         this.texts = texts;
@@ -51,16 +51,16 @@ class YearTasks implements TaskScopes, TaskSubjects {
 
     @Override
     public TaskScope scope(String process, String businessKey) {
-        Year year = years.get(UUID.fromString(businessKey));
+        OperatingYear operatingYear = operatingYearRepository.get(UUID.fromString(businessKey));
         Map<String, UUID> holders = Arrays.stream(TeamRole.values())
-                .collect(Collectors.toMap(TeamRole::modelName, role -> year.initiative()));
-        return new TaskScope(year.initiative(), null, days.due(year), holders);
+                .collect(Collectors.toMap(TeamRole::modelName, role -> operatingYear.initiative()));
+        return new TaskScope(operatingYear.initiative(), null, days.due(operatingYear), holders);
     }
 
     @Override
     public Map<String, String> subjects(Collection<String> businessKeys) {
-        return TaskSubjects.byKey(businessKeys, ids -> years.all(ids).stream()
-                .collect(Collectors.toMap(Year::id, it -> String.valueOf(it.number()))));
+        return TaskSubjects.byKey(businessKeys, ids -> operatingYearRepository.all(ids).stream()
+                .collect(Collectors.toMap(OperatingYear::id, it -> String.valueOf(it.number()))));
     }
 
     /** Labels a quarterly report task with its own quarter, even after later reports. */
@@ -70,13 +70,13 @@ class YearTasks implements TaskScopes, TaskSubjects {
         List<TaskRow> reports =
                 tasks.stream().filter(it -> it.form().equals(REPORT)).toList();
         if (!reports.isEmpty()) {
-            Map<UUID, Year> known = years
+            Map<UUID, OperatingYear> known = operatingYearRepository
                     .all(reports.stream().map(YearTasks::year).distinct().toList())
                     .stream()
-                    .collect(Collectors.toMap(Year::id, it -> it));
+                    .collect(Collectors.toMap(OperatingYear::id, it -> it));
             Map<String, Integer> before = reported(reports);
             reports.forEach(
-                    it -> told.put(it.id(), said(Objects.requireNonNull(known.get(year(it))), before.get(it.id()))));
+                    it -> told.put(it.id(), periodLabel(Objects.requireNonNull(known.get(year(it))), before.get(it.id()))));
         }
         return told;
     }
@@ -99,12 +99,12 @@ class YearTasks implements TaskScopes, TaskSubjects {
         return UUID.fromString(task.businessKey());
     }
 
-    private String said(Year year, @Nullable Integer before) {
+    private String periodLabel(OperatingYear operatingYear, @Nullable Integer before) {
         Locale language = LocaleContextHolder.getLocale();
-        ReportingPeriod period = before == null ? year.nextPeriod() : year.period(before);
+        ReportingPeriod period = before == null ? operatingYear.nextPeriod() : operatingYear.period(before);
         return texts.getMessage(
                 "operation.period.of",
-                new Object[] {texts.getMessage(period.textKey(), null, language), String.valueOf(year.number())},
+                new Object[] {texts.getMessage(period.textKey(), null, language), String.valueOf(operatingYear.number())},
                 language);
     }
 }

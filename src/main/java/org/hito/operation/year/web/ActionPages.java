@@ -15,9 +15,9 @@ import org.hito.initiative.InitiativeFrames;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.year.ActionAccess;
 import org.hito.operation.year.PlannedAction;
-import org.hito.operation.year.SentProgress;
-import org.hito.operation.year.TellAction;
-import org.hito.operation.year.Year;
+import org.hito.operation.year.ActionProgressRequest;
+import org.hito.operation.year.ReportActionProgress;
+import org.hito.operation.year.OperatingYear;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
 import org.hito.platform.InvalidData;
@@ -42,7 +42,7 @@ class ActionPages {
 
     private static final String PAGE = "operation/action";
 
-    private final TellAction tell;
+    private final ReportActionProgress tell;
     private final InitiativeFrames frames;
     private final ActionAccess access;
     private final Commands commands;
@@ -52,7 +52,7 @@ class ActionPages {
     private final ActionPrerequisitesSection prerequisites;
 
     ActionPages(
-            TellAction tell,
+            ReportActionProgress tell,
             InitiativeFrames frames,
             ActionAccess access,
             Commands commands,
@@ -71,10 +71,10 @@ class ActionPages {
     }
 
     /** The action that the path names. */
-    private record Place(UUID initiative, int year, UUID action) {
+    private record ActionPath(UUID initiative, int year, UUID action) {
 
-        static Place of(String id, int year, String action) {
-            return new Place(Ids.ofInitiative(id), year, Ids.of(action, "problem.action-not-found"));
+        static ActionPath of(String id, int year, String action) {
+            return new ActionPath(Ids.ofInitiative(id), year, Ids.of(action, "problem.action-not-found"));
         }
 
         Target target() {
@@ -82,24 +82,24 @@ class ActionPages {
         }
     }
 
-    private PlannedAction find(Place place) {
-        return access.find(place.initiative, place.year, place.action);
+    private PlannedAction find(ActionPath actionPath) {
+        return access.find(actionPath.initiative, actionPath.year, actionPath.action);
     }
 
     @GetMapping
     String form(@PathVariable String id, @PathVariable int year, @PathVariable String action, Model model) {
-        Place place = Place.of(id, year, action);
-        PlannedAction subject = find(place);
+        ActionPath actionPath = ActionPath.of(id, year, action);
+        PlannedAction subject = find(actionPath);
         Optional<ProblemException> rests = tell.permission(subject).denial().filter(StateMoved.class::isInstance);
         if (rests.isPresent()) {
             model.addAttribute("rests", rests.get());
-            model.addAttribute("initiative", frames.of(place.initiative));
+            model.addAttribute("initiative", frames.of(actionPath.initiative));
             model.addAttribute("year", year);
             model.addAttribute("action", subject.action());
             model.addAttribute("earlierMoves", moves(subject));
             return PAGE;
         }
-        return show(subject, new SentProgress(subject.action().progress(), null, null, true, null, null), model);
+        return show(subject, new ActionProgressRequest(subject.action().progress(), null, null, true, null, null), model);
     }
 
     @PostMapping
@@ -115,14 +115,14 @@ class ActionPages {
             HttpServletResponse response,
             Model model,
             RedirectAttributes flash) {
-        Place place = Place.of(id, year, action);
-        SentProgress sent = new SentProgress(progress, note, end, following, grounds, null);
+        ActionPath actionPath = ActionPath.of(id, year, action);
+        ActionProgressRequest sent = new ActionProgressRequest(progress, note, end, following, grounds, null);
         try {
-            commands.run(TellAction.class, place.target(), sent);
+            commands.run(ReportActionProgress.class, actionPath.target(), sent);
         } catch (FormInvalid invalid) {
             response.setStatus(HttpStatus.UNPROCESSABLE_CONTENT.value());
             model.addAttribute("errors", invalid.errors());
-            return show(find(place), sent, model);
+            return show(find(actionPath), sent, model);
         }
         flash.addFlashAttribute("notice", "operation.tell.done");
         flash.addFlashAttribute("noticeTone", "good");
@@ -145,13 +145,13 @@ class ActionPages {
             @RequestParam(defaultValue = "false") boolean following,
             @RequestParam(defaultValue = "") String grounds,
             Model model) {
-        Place place = Place.of(id, year, action);
-        SentProgress sent = new SentProgress(progress, note, end, following, grounds, null);
-        PlannedAction subject = find(place);
+        ActionPath actionPath = ActionPath.of(id, year, action);
+        ActionProgressRequest sent = new ActionProgressRequest(progress, note, end, following, grounds, null);
+        PlannedAction subject = find(actionPath);
         model.addAttribute("previewing", true);
         try {
             List<ActionPreview.MovedAction> moves = ActionPreview.of(
-                            tell.preview(subject, new SentProgress(progress, note, end, following, null, null)))
+                            tell.preview(subject, new ActionProgressRequest(progress, note, end, following, null, null)))
                     .moves();
             model.addAttribute("moves", moves);
             moves.stream()
@@ -164,15 +164,15 @@ class ActionPages {
         return show(subject, sent, model);
     }
 
-    private String show(PlannedAction subject, SentProgress sent, Model model) {
+    private String show(PlannedAction subject, ActionProgressRequest sent, Model model) {
         tell.permission(subject).require();
-        Year year = subject.year();
+        OperatingYear operatingYear = subject.year();
         YearAction action = subject.action();
-        model.addAttribute("initiative", frames.of(year.initiative()));
-        model.addAttribute("year", year.number());
+        model.addAttribute("initiative", frames.of(operatingYear.initiative()));
+        model.addAttribute("year", operatingYear.number());
         model.addAttribute("action", action);
         model.addAttribute("earlierMoves", moves(subject));
-        prerequisites.addTo(model, year, action);
+        prerequisites.addTo(model, operatingYear, action);
         model.addAttribute("sent", sent);
         if (!model.containsAttribute("errors")) {
             model.addAttribute("errors", List.<InvalidData.Error>of());

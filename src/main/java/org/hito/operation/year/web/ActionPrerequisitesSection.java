@@ -3,9 +3,9 @@ package org.hito.operation.year.web;
 import java.util.List;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.year.ActionLinks;
-import org.hito.operation.year.ActionStart;
-import org.hito.operation.year.WaitingActions;
-import org.hito.operation.year.Year;
+import org.hito.operation.year.ActionBaselines;
+import org.hito.operation.year.UnfinishedPredecessors;
+import org.hito.operation.year.OperatingYear;
 import org.hito.results.start.StartingPoints;
 import org.springframework.stereotype.Component;
 import org.springframework.ui.Model;
@@ -14,21 +14,21 @@ import org.springframework.ui.Model;
 @Component
 class ActionPrerequisitesSection {
 
-    private final ActionStart start;
-    private final WaitingActions waiting;
+    private final ActionBaselines start;
+    private final UnfinishedPredecessors waiting;
     private final StartingPoints points;
     private final ActionLinks links;
 
-    ActionPrerequisitesSection(ActionStart start, WaitingActions waiting, StartingPoints points, ActionLinks links) {
+    ActionPrerequisitesSection(ActionBaselines start, UnfinishedPredecessors waiting, StartingPoints points, ActionLinks links) {
         this.start = start;
         this.waiting = waiting;
         this.points = points;
         this.links = links;
     }
 
-    void addTo(Model model, Year year, YearAction action) {
-        model.addAttribute("missing", start.missing(year, action).orElse(null));
-        model.addAttribute("awaited", action.ahead() ? waiting.awaited(year, action.id()) : List.of());
+    void addTo(Model model, OperatingYear operatingYear, YearAction action) {
+        model.addAttribute("missing", start.missing(operatingYear, action).orElse(null));
+        model.addAttribute("awaited", action.ahead() ? waiting.awaited(operatingYear, action.id()) : List.of());
         model.addAttribute("from", points.of(action.id()));
         model.addAttribute("owned", links.of(action.id()).orElse(null));
     }

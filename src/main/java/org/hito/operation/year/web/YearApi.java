@@ -9,10 +9,10 @@ import org.hito.operation.plan.YearAction;
 import org.hito.operation.plan.YearActions;
 import org.hito.operation.year.ActionAccess;
 import org.hito.operation.year.ReadYear;
-import org.hito.operation.year.SentProgress;
-import org.hito.operation.year.TellAction;
+import org.hito.operation.year.ActionProgressRequest;
+import org.hito.operation.year.ReportActionProgress;
 import org.hito.operation.year.VisibleYears;
-import org.hito.operation.year.Year;
+import org.hito.operation.year.OperatingYear;
 import org.hito.operation.year.YearView;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
@@ -39,7 +39,7 @@ class YearApi {
     private final ReadYear read;
     private final CommunityCalendar calendar;
     private final ActionAccess access;
-    private final TellAction tell;
+    private final ReportActionProgress tell;
 
     YearApi(
             VisibleYears years,
@@ -47,7 +47,7 @@ class YearApi {
             ReadYear read,
             CommunityCalendar calendar,
             ActionAccess access,
-            TellAction tell) {
+            ReportActionProgress tell) {
         this.years = years;
         this.actions = actions;
         this.read = read;
@@ -58,7 +58,7 @@ class YearApi {
 
     @InitBinder
     void numbers(WebDataBinder binder) {
-        binder.registerCustomEditor(int.class, new YearNumber());
+        binder.registerCustomEditor(int.class, new YearNumberEditor());
     }
 
     @GetMapping
@@ -67,9 +67,9 @@ class YearApi {
             @PathVariable String id,
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {
-        PageOf<Year> page = PageOf.of(years.of(Ids.ofInitiative(id)), after, PageLimit.of(limit), Year::number);
+        PageOf<OperatingYear> page = PageOf.of(years.of(Ids.ofInitiative(id)), after, PageLimit.of(limit), OperatingYear::number);
         Map<UUID, List<YearAction>> plans =
-                actions.of(page.items().stream().map(Year::id).toList());
+                actions.of(page.items().stream().map(OperatingYear::id).toList());
         return page.map(it -> YearJson.of(it, plans.getOrDefault(it.id(), List.of()), calendar));
     }
 
@@ -81,7 +81,7 @@ class YearApi {
 
     @GetMapping("/{year}/papers/{number}")
     @Operation(summary = "Read a document of an operating year as it was submitted")
-    VisibleYears.Frozen paper(@PathVariable String id, @PathVariable int year, @PathVariable int number) {
+    VisibleYears.FrozenDocument paper(@PathVariable String id, @PathVariable int year, @PathVariable int number) {
         return years.paper(Ids.ofInitiative(id), year, number);
     }
 
@@ -92,7 +92,7 @@ class YearApi {
             @PathVariable String id,
             @PathVariable int year,
             @PathVariable String action,
-            @RequestBody SentProgress sent) {
+            @RequestBody ActionProgressRequest sent) {
         return ActionPreview.of(tell.preview(access.find(Ids.ofInitiative(id), year, ofAction(action)), sent));
     }
 

@@ -8,8 +8,8 @@ import org.hito.council.rule.Outcome;
 import org.hito.operation.plan.ActionStatus;
 import org.hito.operation.plan.StrategicAxis;
 import org.hito.operation.plan.YearAction;
-import org.hito.operation.year.WaitingActions;
-import org.hito.operation.year.Year;
+import org.hito.operation.year.UnfinishedPredecessors;
+import org.hito.operation.year.OperatingYear;
 import org.hito.operation.year.YearStatus;
 import org.hito.platform.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
@@ -56,7 +56,7 @@ record YearJson(
                     it.start(),
                     it.end(),
                     it.waitsFor(),
-                    WaitingActions.notAwaited(plan, it).stream()
+                    UnfinishedPredecessors.notAwaited(plan, it).stream()
                             .map(YearAction::id)
                             .toList(),
                     it.progress(),
@@ -64,15 +64,15 @@ record YearJson(
         }
     }
 
-    static YearJson of(Year year, List<YearAction> actions, CommunityCalendar calendar) {
+    static YearJson of(OperatingYear operatingYear, List<YearAction> actions, CommunityCalendar calendar) {
         return new YearJson(
-                year.id(),
-                year.number(),
-                year.status(),
-                year.goal(),
-                day(year.approvedAt(), calendar),
-                day(year.closedAt(), calendar),
-                year.outcome(),
+                operatingYear.id(),
+                operatingYear.number(),
+                operatingYear.status(),
+                operatingYear.goal(),
+                day(operatingYear.approvedAt(), calendar),
+                day(operatingYear.closedAt(), calendar),
+                operatingYear.outcome(),
                 actions.stream().map(it -> ActionJson.of(it, actions)).toList());
     }
 

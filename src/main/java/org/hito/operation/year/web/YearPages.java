@@ -16,10 +16,10 @@ import org.hito.operation.year.AddAction;
 import org.hito.operation.year.ImportedPlans;
 import org.hito.operation.year.PlannedAction;
 import org.hito.operation.year.ReadYear;
-import org.hito.operation.year.TellAction;
+import org.hito.operation.year.ReportActionProgress;
 import org.hito.operation.year.VisibleYears;
-import org.hito.operation.year.Year;
-import org.hito.operation.year.YearPaper;
+import org.hito.operation.year.OperatingYear;
+import org.hito.operation.year.YearDocument;
 import org.hito.operation.year.YearStatus;
 import org.hito.operation.year.YearView;
 import org.hito.platform.Ids;
@@ -76,7 +76,7 @@ class YearPages {
     @GetMapping("/initiatives/{id}/years")
     String newest(@PathVariable String id, Model model) {
         UUID initiative = Ids.ofInitiative(id);
-        List<Year> all = years.of(initiative);
+        List<OperatingYear> all = years.of(initiative);
         if (all.isEmpty()) {
             model.addAttribute("initiative", frames.of(initiative));
             return "operation/no-year";
@@ -90,37 +90,37 @@ class YearPages {
         return show(initiative, years.of(initiative), years.of(initiative, year), model);
     }
 
-    private String show(UUID initiative, List<Year> all, Year year, Model model) {
+    private String show(UUID initiative, List<OperatingYear> all, OperatingYear operatingYear, Model model) {
         model.addAttribute("initiative", frames.of(initiative));
         model.addAttribute("all", all);
-        model.addAttribute("year", year);
-        model.addAttribute("approver", importedPlans.approver(year).orElse(null));
-        YearView view = read.of(year);
+        model.addAttribute("year", operatingYear);
+        model.addAttribute("approver", importedPlans.approver(operatingYear).orElse(null));
+        YearView view = read.of(operatingYear);
         model.addAttribute("view", view);
-        List<ReadIndicator> measured = year.status() == YearStatus.CLOSED ? List.of() : indicators.of(initiative);
+        List<ReadIndicator> measured = operatingYear.status() == YearStatus.CLOSED ? List.of() : indicators.of(initiative);
         model.addAttribute("indicators", measured);
         model.addAttribute(
                 "onCourse",
                 measured.stream()
                         .filter(it -> it.reading() == Reading.ON_COURSE)
                         .count());
-        model.addAttribute("rated", year.status() == YearStatus.APPROVED || year.status() == YearStatus.REPORTED);
+        model.addAttribute("rated", operatingYear.status() == YearStatus.APPROVED || operatingYear.status() == YearStatus.REPORTED);
         model.addAttribute("dateMoves", dateMoves.in(initiative));
-        model.addAttribute("working", year.status() == YearStatus.APPROVED);
+        model.addAttribute("working", operatingYear.status() == YearStatus.APPROVED);
         model.addAttribute(
                 "tells",
-                actions.of(year.id()).stream()
+                actions.of(operatingYear.id()).stream()
                         .limit(1)
-                        .anyMatch(it -> commands.permits(TellAction.class, new PlannedAction(year, it))));
+                        .anyMatch(it -> commands.permits(ReportActionProgress.class, new PlannedAction(operatingYear, it))));
         model.addAttribute(
                 "mayAddAction",
-                year.status() == YearStatus.APPROVED && commands.permits(AddAction.class, initiatives.get(initiative)));
-        List<YearPaper> papers = years.papers(year);
+                operatingYear.status() == YearStatus.APPROVED && commands.permits(AddAction.class, initiatives.get(initiative)));
+        List<YearDocument> papers = years.papers(operatingYear);
         model.addAttribute("papers", papers);
         model.addAttribute("conditions", conditions(initiative, papers));
         model.addAttribute(
                 "designs",
-                year.status() != YearStatus.CLOSED
+                operatingYear.status() != YearStatus.CLOSED
                         && commands.permits(DesignEvaluation.class, initiatives.get(initiative)));
         ListExport.offer(model, "actions", view.actions())
                 .column("name", it -> it.name())
@@ -137,9 +137,9 @@ class YearPages {
     }
 
     /** The conditions attached to the approval of the plan or report, as far as the reader may see them. */
-    private List<TrackedCondition> conditions(UUID initiative, List<YearPaper> papers) {
+    private List<TrackedCondition> conditions(UUID initiative, List<YearDocument> papers) {
         Set<UUID> items =
-                papers.stream().map(YearPaper::item).filter(Objects::nonNull).collect(Collectors.toSet());
+                papers.stream().map(YearDocument::item).filter(Objects::nonNull).collect(Collectors.toSet());
         return items.isEmpty()
                 ? List.of()
                 : PageOf.all(after -> conditions.page(
@@ -151,11 +151,11 @@ class YearPages {
     @GetMapping("/initiatives/{id}/years/{year}/papers/{number}")
     String paper(@PathVariable String id, @PathVariable int year, @PathVariable int number, Model model) {
         UUID initiative = Ids.ofInitiative(id);
-        VisibleYears.Frozen frozen = years.paper(initiative, year, number);
+        VisibleYears.FrozenDocument frozenDocument = years.paper(initiative, year, number);
         model.addAttribute("initiative", frames.of(initiative));
-        model.addAttribute("frozen", frozen);
-        model.addAttribute("title", years.title(frozen));
-        model.addAttribute("view", frozen.year());
+        model.addAttribute("frozen", frozenDocument);
+        model.addAttribute("title", years.title(frozenDocument));
+        model.addAttribute("view", frozenDocument.year());
         return "operation/paper";
     }
 }

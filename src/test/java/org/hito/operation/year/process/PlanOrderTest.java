@@ -22,7 +22,7 @@ class PlanOrderTest {
                         """
                                 .formatted(start));
 
-        List<FieldError> wrong = PlanYearHandler.waiting(rows);
+        List<FieldError> wrong = PlanYearHandler.dependencyErrors(rows);
 
         assertThat(wrong).hasSize(right ? 0 : 1).allSatisfy(it -> {
             assertThat(it.field()).isEqualTo("actions[0].start");

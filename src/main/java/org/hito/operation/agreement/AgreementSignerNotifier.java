@@ -1,0 +1,37 @@
+package org.hito.operation.agreement;
+
+import java.util.Map;
+import java.util.UUID;
+import org.hito.initiative.Initiatives;
+import org.hito.workflow.task.Notices;
+import org.springframework.stereotype.Component;
+
+/**
+ * Shows a notification about a new agreement version on the start page of everyone who may sign it, and withdraws the
+ * previous one.
+ */
+@Component
+class AgreementSignerNotifier {
+
+    private final Members members;
+    private final Initiatives initiatives;
+    private final Notices notices;
+
+    AgreementSignerNotifier(Members members, Initiatives initiatives, Notices notices) {
+        this.members = members;
+        this.initiatives = initiatives;
+        this.notices = notices;
+    }
+
+    void notifySigners(UUID initiative) {
+        String path = "/initiatives/" + initiative + "/agreement";
+        notices.withdraw(path);
+        notices.put(
+                members.signers(initiative).stream()
+                        .map(it -> Notices.key("person", it))
+                        .toList(),
+                "operation.agreement-to-sign",
+                Map.of("name", initiatives.get(initiative).name(), "path", path),
+                null);
+    }
+}

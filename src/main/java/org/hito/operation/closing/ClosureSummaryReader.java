@@ -1,0 +1,34 @@
+package org.hito.operation.closing;
+
+import java.util.Optional;
+import org.hito.initiative.ClosureSummaries;
+import org.hito.initiative.Initiative;
+import org.hito.operation.year.OperatingYearRepository;
+import org.hito.platform.CommunityCalendar;
+import org.hito.workflow.task.FormEntries;
+import org.springframework.stereotype.Component;
+
+/** Provides the director's closing statement. The initiative's last year shows the outcome of each open item. */
+@Component
+class ClosureSummaryReader implements ClosureSummaries {
+
+    private final FormEntries entries;
+    private final OperatingYearRepository operatingYearRepository;
+    private final CommunityCalendar calendar;
+
+    ClosureSummaryReader(FormEntries entries, OperatingYearRepository operatingYearRepository, CommunityCalendar calendar) {
+        this.entries = entries;
+        this.operatingYearRepository = operatingYearRepository;
+        this.calendar = calendar;
+    }
+
+    @Override
+    public Optional<ClosureSummary> summaryOf(Initiative initiative) {
+        return entries.newest(initiative.id(), "close-in-order").flatMap(it -> operatingYearRepository.of(initiative.id()).stream()
+                .findFirst()
+                .map(last -> new ClosureSummary(
+                        calendar.dayOf(it.at()),
+                        it.data().path("farewell").asString(""),
+                        "/initiatives/" + initiative.id() + "/years/" + last.number())));
+    }
+}

@@ -1,0 +1,52 @@
+package org.hito.operation.closing;
+
+import java.util.List;
+import java.util.UUID;
+import org.hito.council.round.RoundProcess;
+import org.hito.council.round.RoundsOfInitiative;
+import org.hito.initiative.InitiativeStatus;
+import org.hito.initiative.Initiatives;
+import org.hito.platform.Actor;
+import org.hito.platform.CurrentActor;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.context.event.EventListener;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** At startup, ends votes that earlier releases left open after their initiative closed. Nobody could complete their tasks. */
+@Component
+class OrphanedVoteCleanup {
+
+    private final RoundProcess token;
+    private final RoundsOfInitiative rounds;
+    private final Initiatives initiatives;
+    private final CurrentActor currentActor;
+    private final TransactionTemplate transaction;
+
+    OrphanedVoteCleanup(
+            RoundProcess token,
+            RoundsOfInitiative rounds,
+            Initiatives initiatives,
+            CurrentActor currentActor,
+            TransactionTemplate transaction) {
+        this.token = token;
+        this.rounds = rounds;
+        this.initiatives = initiatives;
+        this.currentActor = currentActor;
+        this.transaction = transaction;
+    }
+
+    @EventListener(ApplicationReadyEvent.class)
+    void end() {
+        List<UUID> over = initiatives.statuses(token.initiativesWithOpenTasks()).entrySet().stream()
+                .filter(it -> it.getValue() == InitiativeStatus.CLOSED)
+                .map(it -> it.getKey())
+                .toList();
+        if (!over.isEmpty()) {
+            currentActor.as(Actor.PROCESS, () -> {
+                over.forEach(it -> transaction.executeWithoutResult(status -> rounds.end(it)));
+                return over;
+            });
+        }
+    }
+}

@@ -1,0 +1,117 @@
+package org.hito.operation.continuity;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.hito.initiative.InitiativeClosed;
+import org.hito.initiative.Initiatives;
+import org.hito.workflow.engine.Processes;
+import org.springframework.context.event.EventListener;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/** Opens a task for the director when a backing is about to end. The backing's id is the business key of {@code coming-end}. */
+@Component
+public class ExpiringBackings {
+
+    public static final String PROCESS = "coming-end";
+
+    private static final String PREPARED = "operation.end-prepared";
+
+    private final Backings backings;
+    private final Initiatives initiatives;
+    private final ExpiringBackingTable table;
+    private final Processes processes;
+
+    ExpiringBackings(Backings backings, Initiatives initiatives, ExpiringBackingTable table, Processes processes) {
+        this.backings = backings;
+        this.initiatives = initiatives;
+        this.table = table;
+        this.processes = processes;
+    }
+
+    /**
+     * Opens a task for each expiring backing that has none. Cancels the tasks of backings that have ended or whose name or
+     * date changed. Another instance creates no duplicates.
+     */
+    @Transactional
+    @Scheduled(initialDelayString = "1h", fixedDelayString = "1h")
+    public void openDueTasks() {
+        List<UUID> atWork = initiatives.atWork();
+        List<Backing> due = atWork.isEmpty()
+                ? List.of()
+                : backings.of(initiatives.all(atWork)).stream()
+                        .filter(backings::due)
+                        .toList();
+        due.forEach(this::open);
+        Set<UUID> asked = due.stream().map(Backing::id).collect(Collectors.toSet());
+        table.all().stream()
+                .filter(it -> atWork.contains(it.initiative()) && !asked.contains(it.backing()))
+                .forEach(it -> cancelTask(it.backing()));
+    }
+
+    /** Opens the task at once if a newly added backing already ends soon. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    void openIfDue(Backing it) {
+        if (backings.due(it)) {
+            open(it);
+        }
+    }
+
+    private void open(Backing it) {
+        if (table.add(it)) {
+            processes.start(
+                    PROCESS,
+                    it.id().toString(),
+                    Map.of("initiativeId", it.initiative().toString()));
+        }
+    }
+
+    /** The backing that an open task is about. */
+    public Backing backingOfTask(UUID id) {
+        return backings.of(List.of(initiatives.get(table.initiative(id)))).stream()
+                .filter(it -> it.id().equals(id))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** The backings' names by id, for lists of open and completed tasks. Cancelled tasks have no stored name. */
+    public Map<UUID, String> names(Set<UUID> ids) {
+        Map<UUID, String> names = new HashMap<>(backings.storedNames(ids));
+        Set<UUID> initiativesOfOthers = table.all().stream()
+                .filter(it -> ids.contains(it.backing()) && !names.containsKey(it.backing()))
+                .map(ExpiringBackingTable.ExpiringBacking::initiative)
+                .collect(Collectors.toSet());
+        if (!initiativesOfOthers.isEmpty()) {
+            backings.of(initiatives.all(initiativesOfOthers)).stream()
+                    .filter(it -> ids.contains(it.id()))
+                    .forEach(it -> names.put(it.id(), it.name()));
+        }
+        return names;
+    }
+
+    /** Records that the backing's task was completed. */
+    void taskCompleted(UUID backing) {
+        table.remove(backing);
+    }
+
+    /** Cancels the backing's task, which is no longer needed. */
+    void cancelTask(UUID backing) {
+        if (table.remove(backing)) {
+            processes.tell(PREPARED, PROCESS, backing.toString(), Map.of());
+        }
+    }
+
+    @EventListener
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void on(InitiativeClosed event) {
+        table.all().stream()
+                .filter(it -> it.initiative().equals(event.initiative()))
+                .forEach(it -> cancelTask(it.backing()));
+    }
+}

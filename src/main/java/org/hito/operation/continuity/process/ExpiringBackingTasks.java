@@ -1,0 +1,48 @@
+package org.hito.operation.continuity.process;
+
+import java.util.Collection;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.hito.operation.continuity.Backing;
+import org.hito.operation.continuity.ExpiringBackings;
+import org.hito.platform.CommunityCalendar;
+import org.hito.workflow.task.TaskScope;
+import org.hito.workflow.task.TaskScopes;
+import org.hito.workflow.task.TaskSubjects;
+import org.springframework.stereotype.Component;
+
+/**
+ * Assigns the task about an expiring backing to the initiative's director, names the backing and makes the task due on its
+ * last day.
+ */
+@Component
+class ExpiringBackingTasks implements TaskScopes, TaskSubjects {
+
+    private final ExpiringBackings ends;
+    private final CommunityCalendar calendar;
+
+    ExpiringBackingTasks(ExpiringBackings ends, CommunityCalendar calendar) {
+        this.ends = ends;
+        this.calendar = calendar;
+    }
+
+    @Override
+    public Set<String> processes() {
+        return Set.of(ExpiringBackings.PROCESS);
+    }
+
+    @Override
+    public TaskScope scope(String process, String businessKey) {
+        Backing backing = ends.backingOfTask(UUID.fromString(businessKey));
+        return new TaskScope(
+                backing.initiative(), null, calendar.endOf(backing.ends()), Map.of("director", backing.initiative()));
+    }
+
+    @Override
+    public Map<String, String> subjects(Collection<String> businessKeys) {
+        return ends.names(businessKeys.stream().map(UUID::fromString).collect(Collectors.toSet())).entrySet().stream()
+                .collect(Collectors.toMap(it -> it.getKey().toString(), Map.Entry::getValue));
+    }
+}

@@ -1,0 +1,66 @@
+package org.hito.operation.founding;
+
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import org.hito.initiative.InitiativeStatus;
+import org.hito.initiative.Initiatives;
+import org.hito.platform.Actor;
+import org.hito.platform.CurrentActor;
+import org.hito.workflow.task.InboxTasks;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.context.event.EventListener;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** At startup, opens the founding tasks, once, for initiatives that were formalised before Hito had foundings. */
+@Component
+class FoundingBackfill {
+
+    private final Initiatives initiatives;
+    private final Foundings foundings;
+    private final OpenFoundings open;
+    private final InboxTasks tasks;
+    private final CurrentActor currentActor;
+    private final TransactionTemplate transaction;
+
+    FoundingBackfill(
+            Initiatives initiatives,
+            Foundings foundings,
+            OpenFoundings open,
+            InboxTasks tasks,
+            CurrentActor currentActor,
+            TransactionTemplate transaction) {
+        this.initiatives = initiatives;
+        this.foundings = foundings;
+        this.open = open;
+        this.tasks = tasks;
+        this.currentActor = currentActor;
+        this.transaction = transaction;
+    }
+
+    @EventListener
+    void ready(ApplicationReadyEvent event) {
+        begin();
+    }
+
+    void begin() {
+        Set<UUID> known = foundings.initiatives();
+        List<UUID> without = initiatives.formalised().stream()
+                .filter(it -> !known.contains(it))
+                .toList();
+        if (!without.isEmpty()) {
+            currentActor.as(Actor.PROCESS, () -> {
+                without.forEach(it -> transaction.executeWithoutResult(status -> begin(it)));
+                return without;
+            });
+        }
+    }
+
+    private void begin(UUID initiative) {
+        open.execute(initiative);
+        if (initiatives.status(initiative) == InitiativeStatus.ON_HOLD) {
+            tasks.hold(initiative, true);
+        }
+    }
+}

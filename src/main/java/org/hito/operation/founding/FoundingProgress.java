@@ -1,0 +1,104 @@
+package org.hito.operation.founding;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.hito.council.body.AddSeat;
+import org.hito.council.body.Bodies;
+import org.hito.council.body.BodyKind;
+import org.hito.council.body.Seat;
+import org.hito.initiative.UnfoundedStructures;
+import org.hito.initiative.FirmsOfCluster;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.Initiatives;
+import org.hito.platform.CommunityCalendar;
+import org.hito.project.register.WorkingGroup;
+import org.hito.project.register.WorkingGroups;
+import org.springframework.stereotype.Component;
+
+/** Determines how much of an initiative's design exists. It reads the actual records, regardless of how they were created. */
+@Component
+public class FoundingProgress implements UnfoundedStructures {
+
+    private final Initiatives initiatives;
+    private final Bodies bodies;
+    private final Appointments appointments;
+    private final WorkingGroups groups;
+    private final Foundings foundings;
+    private final Design design;
+    private final CommunityCalendar calendar;
+
+    FoundingProgress(
+            Initiatives initiatives,
+            Bodies bodies,
+            Appointments appointments,
+            WorkingGroups groups,
+            Foundings foundings,
+            Design design,
+            CommunityCalendar calendar) {
+        this.initiatives = initiatives;
+        this.bodies = bodies;
+        this.appointments = appointments;
+        this.groups = groups;
+        this.foundings = foundings;
+        this.design = design;
+        this.calendar = calendar;
+    }
+
+    @Override
+    public List<String> missing(UUID id) {
+        Initiative initiative = initiatives.get(id);
+        List<String> missing = new ArrayList<>();
+        if (!exists(initiative, Founded.ADVISERS)) {
+            missing.add(
+                    advisers(initiative).isEmpty() ? "founding.missing.ADVISERS" : "founding.missing.SOME_ADVISERS");
+        }
+        if (!exists(initiative, Founded.DIRECTION)) {
+            missing.add("founding.missing.DIRECTION");
+        }
+        if (!exists(initiative, Founded.GROUPS)) {
+            missing.add("founding.missing.GROUPS");
+        }
+        return missing;
+    }
+
+    boolean exists(Initiative initiative, Founded thing) {
+        return switch (thing) {
+            case ADVISERS ->
+                AddSeat.full(BodyKind.ADVISORY_COUNCIL, advisers(initiative).size());
+            case DIRECTION ->
+                appointments
+                        .last(initiative.id())
+                        .filter(it -> it.person().equals(initiative.director()) && !calendar.past(it.until()))
+                        .isPresent();
+            case GROUPS ->
+                decided(initiative.id()) || unformedGroups(initiative.id()).isEmpty();
+        };
+    }
+
+    /** Whether the task for groups is done. Removing a group from the proposal counts as deciding against it. */
+    private boolean decided(UUID initiative) {
+        return foundings.of(initiative, Founded.GROUPS).filter(it -> !it.open()).isPresent();
+    }
+
+    /** The filled seats of the advisory council. */
+    List<Seat> advisers(Initiative initiative) {
+        UUID body = initiative.advisoryBody();
+        return body == null
+                ? List.of()
+                : bodies.seats(body).stream().filter(it -> it.holder() != null).toList();
+    }
+
+    /** The designed groups that are not formed yet. Themes are compared ignoring spelling differences. */
+    List<Design.Group> unformedGroups(UUID initiative) {
+        Set<String> formed = groups.of(initiative).stream()
+                .map(WorkingGroup::theme)
+                .map(FirmsOfCluster::plain)
+                .collect(Collectors.toSet());
+        return design.groups(initiative).stream()
+                .filter(it -> formed.add(FirmsOfCluster.plain(it.theme())))
+                .toList();
+    }
+}

@@ -1,0 +1,32 @@
+package org.hito.operation.year;
+
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.hito.council.item.VoteExplanations;
+import org.hito.council.rule.Vote;
+import org.springframework.stereotype.Component;
+
+/** Explains the vote options on an annual report. Rejecting it closes the initiative, which voters should know beforehand. */
+@Component
+class AnnualReportVoteLabels implements VoteExplanations {
+
+    private final YearDocuments papers;
+    private final YearSubmissionTexts text;
+
+    AnnualReportVoteLabels(YearDocuments papers, YearSubmissionTexts text) {
+        this.papers = papers;
+        this.text = text;
+    }
+
+    @Override
+    public Map<Vote, String> of(UUID item) {
+        return papers.ofItem(item)
+                .filter(it -> it.kind() == YearDocument.Kind.REPORT)
+                .map(it -> EnumSet.complementOf(EnumSet.of(Vote.ABSTAIN)).stream()
+                        .collect(Collectors.toMap(Function.identity(), vote -> text.say("operation.answer." + vote))))
+                .orElse(Map.of());
+    }
+}

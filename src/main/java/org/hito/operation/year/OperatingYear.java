@@ -1,0 +1,209 @@
+package org.hito.operation.year;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.Month;
+import java.util.UUID;
+import org.hito.council.rule.Outcome;
+import org.hito.platform.StateMoved;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A calendar year in which an initiative operates. It enforces its life cycle: the plan is approved before progress is
+ * reported, and the year closes when the council has decided on its report.
+ *
+ * @param number such as 2027
+ * @param firstQuarter the first quarter to report on; earlier ones were over when the year began
+ * @param periods the number of reporting periods in the full year
+ * @param reported the number of progress reports submitted
+ * @param rests whether its process is paused because the initiative is on hold
+ * @param goal what it should achieve, or null if not entered yet
+ * @param outcome the council's latest decision: on the plan, then on the report
+ * @param remarks the council's remarks on that decision, or null
+ */
+public record OperatingYear(
+        UUID id,
+        UUID initiative,
+        int number,
+        YearStatus status,
+        int firstQuarter,
+        int periods,
+        int reported,
+        boolean rests,
+        @Nullable String goal,
+        @Nullable Outcome outcome,
+        @Nullable String remarks,
+        Instant begunAt,
+        @Nullable Instant approvedAt,
+        @Nullable Instant closedAt) {
+
+    private static final int MONTHS = 3;
+
+    /** @param today its quarter is the first to report on, unless the year is in the future */
+    static OperatingYear begun(UUID initiative, int number, LocalDate today, Instant at) {
+        int quarter = today.getYear() < number ? 1 : (today.getMonthValue() - 1) / MONTHS + 1;
+        return new OperatingYear(
+                UUID.randomUUID(),
+                initiative,
+                number,
+                YearStatus.PLANNING,
+                quarter,
+                ReportingPeriod.QUARTERS,
+                0,
+                false,
+                null,
+                null,
+                null,
+                at,
+                null,
+                null);
+    }
+
+    OperatingYear planned(String whatFor) {
+        mustBe(YearStatus.PLANNING);
+        return with(status, reported, rests, whatFor, outcome, remarks, approvedAt, closedAt);
+    }
+
+    /** Records the council's decision on the plan or the report, whichever was submitted. */
+    OperatingYear decided(Outcome decision, @Nullable String said, Instant at) {
+        if (status == YearStatus.PLANNING) {
+            boolean approved = decision == Outcome.APPROVED || decision == Outcome.APPROVED_WITH_CONDITIONS;
+            return approved
+                    ? with(YearStatus.APPROVED, reported, rests, goal, decision, said, at, closedAt)
+                    : with(status, reported, rests, goal, decision, said, approvedAt, closedAt);
+        }
+        mustBe(YearStatus.REPORTED);
+        return with(status, reported, rests, goal, decision, said, approvedAt, closedAt);
+    }
+
+    /** Throws unless the plan is approved and being carried out. */
+    OperatingYear requireUnderWay() {
+        mustBe(YearStatus.APPROVED);
+        return this;
+    }
+
+    OperatingYear quarterReported() {
+        mustBe(YearStatus.APPROVED);
+        return with(status, reported + 1, rests, goal, outcome, remarks, approvedAt, closedAt);
+    }
+
+    OperatingYear reportSubmitted() {
+        mustBe(YearStatus.APPROVED);
+        return with(YearStatus.REPORTED, reported, rests, goal, outcome, remarks, approvedAt, closedAt);
+    }
+
+    OperatingYear reportRecalled() {
+        mustBe(YearStatus.REPORTED);
+        return with(YearStatus.APPROVED, reported, rests, goal, outcome, remarks, approvedAt, closedAt);
+    }
+
+    OperatingYear closed(Instant at) {
+        return with(YearStatus.CLOSED, reported, false, goal, outcome, remarks, approvedAt, at);
+    }
+
+    /** Reopens a year that was closed without a plan because the initiative was not operating yet. */
+    OperatingYear reopened() {
+        return with(YearStatus.PLANNING, reported, false, goal, outcome, remarks, null, null);
+    }
+
+    /** Whether it was closed without an approved plan. */
+    boolean endedUnplanned() {
+        return status == YearStatus.CLOSED && approvedAt == null;
+    }
+
+    OperatingYear withPaused(boolean now) {
+        return with(status, reported, now, goal, outcome, remarks, approvedAt, closedAt);
+    }
+
+    /** Whether its plan was approved before the year was imported into Hito. */
+    public boolean approvedElsewhere() {
+        return approvedAt != null && approvedAt.isBefore(begunAt);
+    }
+
+    public boolean open() {
+        return status != YearStatus.CLOSED;
+    }
+
+    /** Whether the last decision was on the report rather than the plan. */
+    public boolean reportDecided() {
+        return status == YearStatus.CLOSED || closing();
+    }
+
+    /** Whether the council has decided that the initiative ends with this year. */
+    public boolean closing() {
+        return status == YearStatus.REPORTED && outcome == Outcome.REJECTED;
+    }
+
+    OperatingYear withPeriods(int perYear) {
+        mustBe(YearStatus.PLANNING);
+        return new OperatingYear(
+                id,
+                initiative,
+                number,
+                status,
+                firstQuarter,
+                perYear,
+                reported,
+                rests,
+                goal,
+                outcome,
+                remarks,
+                begunAt,
+                approvedAt,
+                closedAt);
+    }
+
+    boolean hasUnreportedPeriods() {
+        return period(0).number() + reported <= periods;
+    }
+
+    /** The period of the report that follows this many earlier ones. */
+    public ReportingPeriod period(int earlierReports) {
+        return ReportingPeriod.ofQuarter(firstQuarter, periods).plus(earlierReports);
+    }
+
+    /** The period to report on next, or the last one once all are reported. */
+    public ReportingPeriod nextPeriod() {
+        return period(reported);
+    }
+
+    public LocalDate first() {
+        return LocalDate.of(number, Month.JANUARY, 1);
+    }
+
+    LocalDate last() {
+        return first().plusYears(1).minusDays(1);
+    }
+
+    private void mustBe(YearStatus expected) {
+        if (status != expected) {
+            throw new StateMoved("problem.year-is." + status, String.valueOf(number));
+        }
+    }
+
+    private OperatingYear with(
+            YearStatus nowAt,
+            int quartersReported,
+            boolean resting,
+            @Nullable String whatFor,
+            @Nullable Outcome decision,
+            @Nullable String said,
+            @Nullable Instant approved,
+            @Nullable Instant closed) {
+        return new OperatingYear(
+                id,
+                initiative,
+                number,
+                nowAt,
+                firstQuarter,
+                periods,
+                quartersReported,
+                resting,
+                whatFor,
+                decision,
+                said,
+                begunAt,
+                approved,
+                closed);
+    }
+}

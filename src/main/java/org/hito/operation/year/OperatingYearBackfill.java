@@ -1,0 +1,66 @@
+package org.hito.operation.year;
+
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import org.hito.initiative.InitiativeStatus;
+import org.hito.initiative.Initiatives;
+import org.hito.platform.Actor;
+import org.hito.platform.CurrentActor;
+import org.hito.workflow.task.InboxTasks;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.context.event.EventListener;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** At startup, begins the current year for initiatives that were operating before Hito had operating years. */
+@Component
+class OperatingYearBackfill {
+
+    private final Initiatives initiatives;
+    private final OperatingYearRepository operatingYearRepository;
+    private final BeginYear beginYear;
+    private final YearLifecycleListener fate;
+    private final InboxTasks tasks;
+    private final CurrentActor currentActor;
+    private final TransactionTemplate transaction;
+
+    OperatingYearBackfill(
+            Initiatives initiatives,
+            OperatingYearRepository operatingYearRepository,
+            BeginYear beginYear,
+            YearLifecycleListener fate,
+            InboxTasks tasks,
+            CurrentActor currentActor,
+            TransactionTemplate transaction) {
+        this.initiatives = initiatives;
+        this.operatingYearRepository = operatingYearRepository;
+        this.beginYear = beginYear;
+        this.fate = fate;
+        this.tasks = tasks;
+        this.currentActor = currentActor;
+        this.transaction = transaction;
+    }
+
+    @EventListener
+    void ready(ApplicationReadyEvent event) {
+        Set<UUID> known = operatingYearRepository.initiatives();
+        List<UUID> without = initiatives.operating().stream()
+                .filter(it -> !known.contains(it))
+                .toList();
+        if (!without.isEmpty()) {
+            currentActor.as(Actor.PROCESS, () -> {
+                without.forEach(it -> transaction.executeWithoutResult(status -> begin(it)));
+                return without;
+            });
+        }
+    }
+
+    private void begin(UUID initiative) {
+        beginYear.execute(initiative);
+        if (initiatives.status(initiative) == InitiativeStatus.ON_HOLD) {
+            fate.pause(initiative);
+            tasks.hold(initiative, true);
+        }
+    }
+}

@@ -1,0 +1,137 @@
+package org.hito.operation.year;
+
+import java.sql.Timestamp;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.UnaryOperator;
+import org.hito.platform.NotFound;
+import org.hito.platform.ReadOnce;
+import org.hito.platform.Rows;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/** Loads and stores operating years. */
+@Component
+public class OperatingYearRepository {
+
+    private static final Rows<OperatingYear> ROW = Rows.of(OperatingYear.class);
+    private static final String SELECT = "SELECT *, year AS number FROM operation_year ";
+
+    private final JdbcClient jdbc;
+
+    OperatingYearRepository(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    public OperatingYear get(UUID id) {
+        return jdbc.sql(SELECT + "WHERE id = ?")
+                .param(id)
+                .query(ROW)
+                .optional()
+                .orElseThrow(() -> new NotFound("problem.year-not-found"));
+    }
+
+    public List<OperatingYear> all(Collection<UUID> ids) {
+        return ReadOnce.read(new These(Set.copyOf(ids)), () -> jdbc.sql(SELECT + "WHERE id = ANY (?)")
+                .param(ids.toArray(UUID[]::new))
+                .query(ROW)
+                .list());
+    }
+
+    private record These(Set<UUID> years) {}
+
+    /** Newest first. */
+    public List<OperatingYear> of(UUID initiative) {
+        return ReadOnce.read(new Of(initiative), () -> jdbc.sql(SELECT + "WHERE initiative = ? ORDER BY year DESC")
+                .param(initiative)
+                .query(ROW)
+                .list());
+    }
+
+    private record Of(UUID initiative) {}
+
+    /** The initiative's previous year. */
+    public Optional<OperatingYear> before(OperatingYear operatingYear) {
+        return of(operatingYear.initiative()).stream()
+                .filter(it -> it.number() < operatingYear.number())
+                .findFirst();
+    }
+
+    /** The remarks of the council's latest decision: on this year, or on the previous one if this year has none yet. */
+    public Optional<String> lastRemarks(OperatingYear operatingYear) {
+        return Optional.ofNullable(
+                operatingYear.outcome() == null ? before(operatingYear).map(OperatingYear::remarks).orElse(null) : operatingYear.remarks());
+    }
+
+    /** The one that is not closed. */
+    Optional<OperatingYear> open(UUID initiative) {
+        return ReadOnce.read(
+                new OpenOf(initiative), () -> jdbc.sql(SELECT + "WHERE initiative = ? AND status <> 'CLOSED'")
+                        .param(initiative)
+                        .query(ROW)
+                        .optional());
+    }
+
+    private record OpenOf(UUID initiative) {}
+
+    /** The initiatives that have any year, in any status. */
+    Set<UUID> initiatives() {
+        return jdbc.sql("SELECT DISTINCT initiative FROM operation_year")
+                .query(UUID.class)
+                .set();
+    }
+
+    /** Returns false if the initiative already has this year or another open one. Of two concurrent calls, only one succeeds. */
+    boolean add(OperatingYear operatingYear) {
+        return jdbc.sql(
+                                """
+                                INSERT INTO operation_year (id, initiative, year, status, first_quarter, begun_at)
+                                VALUES (:id, :initiative, :year, :status, :quarter, :at) ON CONFLICT DO NOTHING
+                                """)
+                        .param("id", operatingYear.id())
+                        .param("initiative", operatingYear.initiative())
+                        .param("year", operatingYear.number())
+                        .param("status", operatingYear.status().name())
+                        .param("quarter", operatingYear.firstQuarter())
+                        .param("at", Timestamp.from(operatingYear.begunAt()))
+                        .update()
+                == 1;
+    }
+
+    /** Locks the year, changes it and stores it. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    OperatingYear change(UUID id, UnaryOperator<OperatingYear> change) {
+        OperatingYear operatingYear = change.apply(jdbc.sql(SELECT + "WHERE id = ? FOR UPDATE")
+                .param(id)
+                .query(ROW)
+                .single());
+        jdbc.sql(
+                        """
+                        UPDATE operation_year SET status = :status, periods = :periods, reported = :reported, rests = :rests, goal = :goal,
+                          outcome = :outcome, remarks = :remarks, approved_at = :approved, closed_at = :closed WHERE id = :id
+                        """)
+                .param("status", operatingYear.status().name())
+                .param("periods", operatingYear.periods())
+                .param("reported", operatingYear.reported())
+                .param("rests", operatingYear.rests())
+                .param("goal", operatingYear.goal())
+                .param("outcome", operatingYear.outcome() == null ? null : operatingYear.outcome().name())
+                .param("remarks", operatingYear.remarks())
+                .param("approved", stamp(operatingYear.approvedAt()))
+                .param("closed", stamp(operatingYear.closedAt()))
+                .param("id", id)
+                .update();
+        return operatingYear;
+    }
+
+    private static @Nullable Timestamp stamp(@Nullable Instant at) {
+        return at == null ? null : Timestamp.from(at);
+    }
+}

@@ -1,0 +1,29 @@
+package org.hito.operation.year;
+
+import java.util.Objects;
+import org.hito.audit.AuditStream;
+import org.hito.audit.AuditEntry;
+
+/** Builds the audit entries of a year. They go into its initiative's stream and name the year. */
+final class YearAuditWriter {
+
+    private YearAuditWriter() {}
+
+    static AuditEntry of(OperatingYear operatingYear, String event) {
+        return AuditEntry.of(AuditStream.initiative(operatingYear.initiative()), event)
+                .with("year", String.valueOf(operatingYear.number()));
+    }
+
+    /** An entry for a change of the year, with its new state. */
+    static AuditEntry withState(OperatingYear operatingYear, String event) {
+        return of(operatingYear, event)
+                .with("goal", operatingYear.goal())
+                .with(
+                        "lastOutcome",
+                        operatingYear.outcome() == null ? null : operatingYear.outcome().name())
+                .with("councilRemarks", operatingYear.remarks())
+                .with("quartersReported", operatingYear.reported())
+                .with("approvedAt", Objects.toString(operatingYear.approvedAt(), null))
+                .with("closedAt", Objects.toString(operatingYear.closedAt(), null));
+    }
+}

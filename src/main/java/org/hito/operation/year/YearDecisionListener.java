@@ -1,0 +1,47 @@
+package org.hito.operation.year;
+
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.hito.audit.AuditLog;
+import org.hito.council.round.RoundClosed;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.event.EventListener;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/** Applies the council's decision on a plan or report to the year, in the transaction of the decision. */
+@Component
+class YearDecisionListener {
+
+    private final OperatingYearRepository operatingYearRepository;
+    private final YearDocuments papers;
+    private final AuditLog auditLog;
+
+    YearDecisionListener(OperatingYearRepository operatingYearRepository, YearDocuments papers, AuditLog auditLog) {
+        this.operatingYearRepository = operatingYearRepository;
+        this.papers = papers;
+        this.auditLog = auditLog;
+    }
+
+    @EventListener
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void on(RoundClosed event) {
+        papers.ofItem(event.item()).ifPresent(paper -> decided(paper.year(), event));
+    }
+
+    private void decided(UUID id, RoundClosed event) {
+        OperatingYear operatingYear = operatingYearRepository.change(id, it -> it.decided(event.outcome(), remarks(event), event.at()));
+        auditLog.record(YearAuditWriter.withState(operatingYear, "operation.year-decided")
+                .with("outcome", event.outcome().name())
+                .with("item", event.item().toString()));
+    }
+
+    private static @Nullable String remarks(RoundClosed event) {
+        String said = event.remarks().stream()
+                .filter(it -> !it.grounds().isBlank())
+                .map(it -> it.institution() + ": " + it.grounds())
+                .collect(Collectors.joining("\n"));
+        return said.isEmpty() ? null : said;
+    }
+}

@@ -1,0 +1,129 @@
+package org.hito.operation.year;
+
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.hito.audit.AuditLog;
+import org.hito.operation.plan.ActionsContinued;
+import org.hito.operation.plan.YearAction;
+import org.hito.operation.plan.YearActions;
+import org.hito.platform.CommunityCalendar;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/** The team's commands on a year: plan it, report each period, and close it after the council's decision. */
+@Component
+public class YearLifecycle {
+
+    /** @param note null keeps the previous note */
+    public record Progress(int percent, @Nullable String note) {}
+
+    private final OperatingYearRepository operatingYearRepository;
+    private final YearActions actions;
+    private final ActionBaselines start;
+    private final UnfinishedPredecessors waiting;
+    private final BeginYear beginYear;
+    private final CommunityCalendar calendar;
+    private final AuditLog auditLog;
+    private final Clock clock;
+    private final ApplicationEventPublisher events;
+
+    YearLifecycle(
+            OperatingYearRepository operatingYearRepository,
+            YearActions actions,
+            ActionBaselines start,
+            UnfinishedPredecessors waiting,
+            BeginYear beginYear,
+            CommunityCalendar calendar,
+            AuditLog auditLog,
+            Clock clock,
+            ApplicationEventPublisher events) {
+        this.operatingYearRepository = operatingYearRepository;
+        this.actions = actions;
+        this.start = start;
+        this.waiting = waiting;
+        this.beginYear = beginYear;
+        this.calendar = calendar;
+        this.auditLog = auditLog;
+        this.clock = clock;
+        this.events = events;
+    }
+
+    /** An action carried over from the previous year keeps its progress. Actions are matched by name. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void plan(UUID id, String goal, List<YearAction> planned) {
+        OperatingYear operatingYear = operatingYearRepository.change(id, it -> it.planned(goal));
+        List<YearAction> replaced = actions.of(id);
+        List<YearAction> unfinished = operatingYearRepository.before(operatingYear)
+                .map(it -> actions.of(it.id()).stream()
+                        .filter(action -> !action.done())
+                        .toList())
+                .orElse(List.of());
+        Map<String, Integer> before =
+                unfinished.stream().collect(Collectors.toMap(YearAction::name, YearAction::progress, Math::max));
+        List<YearAction> plan = planned.stream()
+                .map(it -> it.progressed(before.getOrDefault(it.name(), 0), null))
+                .toList();
+        actions.plan(id, plan);
+        replaced.forEach(it -> auditLog.record(ActionLog.about(operatingYear, ActionLog.REMOVED, it)));
+        plan.forEach(it -> auditLog.record(ActionLog.added(operatingYear, ActionLog.PLANNED, it)));
+        events.publishEvent(ActionsContinued.match(replaced.isEmpty() ? unfinished : replaced, planned));
+    }
+
+    /** Sets the number of reporting periods of a year that is being planned. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void setPeriods(UUID id, int periods) {
+        if (operatingYearRepository.get(id).periods() != periods) {
+            OperatingYear operatingYear = operatingYearRepository.change(id, it -> it.withPeriods(periods));
+            auditLog.record(YearAuditWriter.of(operatingYear, YearRecords.PERIODS_CHANGED).with(YearRecords.PERIODS, periods));
+        }
+    }
+
+    /** Records the progress of each action, given in the order of the plan. Returns the {@link ReportingPeriod#countdown}. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public int reportPeriod(UUID id, List<Progress> told) {
+        OperatingYear operatingYear = operatingYearRepository.change(id, OperatingYear::quarterReported);
+        List<YearAction> plan = new ArrayList<>(actions.of(id));
+        List<UUID> begun = new ArrayList<>();
+        // An action may have been added since the report was validated.
+        for (int i = 0; i < Math.min(plan.size(), told.size()); i++) {
+            YearAction action = plan.get(i);
+            Progress now = told.get(i);
+            if (now.percent() != action.progress() || now.note() != null) {
+                start.freezeIfStarting(operatingYear, action, now.percent());
+                YearAction reported =
+                        action.progressed(now.percent(), now.note()).begunBy(calendar.today());
+                actions.change(reported);
+                auditLog.record(ActionLog.changed(operatingYear, ActionLog.REPORTED, action, reported)
+                        .with("progress", String.valueOf(now.percent())));
+            }
+            if (action.ahead() && now.percent() > 0) {
+                begun.add(action.id());
+            }
+        }
+        waiting.logEarlyStarts(operatingYear, begun);
+        return operatingYear.period(operatingYear.reported() - 1).countdown();
+    }
+
+    /** Closes the year and begins the next, after the council lets the initiative continue. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void close(UUID id) {
+        OperatingYear operatingYear = operatingYearRepository.change(id, it -> it.closed(clock.instant()));
+        auditLog.record(YearAuditWriter.withState(operatingYear, "operation.year-closed"));
+        beginYear.execute(operatingYear.initiative());
+    }
+
+    /** Closes the last year, after the council decides to close the initiative. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public OperatingYear end(UUID id) {
+        OperatingYear operatingYear = operatingYearRepository.change(id, it -> it.closed(clock.instant()));
+        auditLog.record(YearAuditWriter.withState(operatingYear, "operation.year-ended"));
+        return operatingYear;
+    }
+}

@@ -1,0 +1,173 @@
+package org.hito.operation.year;
+
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.hito.council.advisory.AdviceQuestion;
+import org.hito.council.advisory.AskAdvisers;
+import org.hito.council.body.Bodies;
+import org.hito.council.item.ItemKind;
+import org.hito.council.item.ItemDocument;
+import org.hito.council.item.Question;
+import org.hito.council.round.OpenItem;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.Initiatives;
+import org.hito.operation.year.YearDocument.Kind;
+import org.hito.organisation.register.ActorKind;
+import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.RegisteredActor;
+import org.hito.platform.CanonicalJson;
+import org.hito.platform.Sha256;
+import org.hito.platform.StateMoved;
+import org.hito.platform.WorkingDays;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Submits a year's plan or report to the advisory or promoter council, as a frozen and hashed document. */
+@Component
+public class YearSubmissions {
+
+    private final OperatingYearRepository operatingYearRepository;
+    private final YearDocuments papers;
+    private final ReadYear read;
+    private final YearSubmissionTexts text;
+    private final Initiatives initiatives;
+    private final ActorRegister register;
+    private final Bodies bodies;
+    private final AskAdvisers askAdvisers;
+    private final OpenItem openItem;
+    private final WorkingDays days;
+    private final JsonMapper json;
+    private final Clock clock;
+    private final YearWaivers waivers;
+
+    YearSubmissions(
+            OperatingYearRepository operatingYearRepository,
+            YearDocuments papers,
+            ReadYear read,
+            YearSubmissionTexts text,
+            Initiatives initiatives,
+            ActorRegister register,
+            Bodies bodies,
+            AskAdvisers askAdvisers,
+            OpenItem openItem,
+            WorkingDays days,
+            JsonMapper json,
+            Clock clock,
+            YearWaivers waivers) {
+        this.operatingYearRepository = operatingYearRepository;
+        this.papers = papers;
+        this.read = read;
+        this.text = text;
+        this.initiatives = initiatives;
+        this.register = register;
+        this.bodies = bodies;
+        this.askAdvisers = askAdvisers;
+        this.openItem = openItem;
+        this.days = days;
+        this.json = json;
+        this.clock = clock;
+        this.waivers = waivers;
+    }
+
+    /** Consults the advisers on the plan (Q31). Returns the consultation's id, or empty if there is nobody to consult. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public Optional<UUID> consultAdvisers(UUID id) {
+        OperatingYear year = operatingYearRepository.get(id);
+        Initiative initiative = initiatives.get(year.initiative());
+        UUID body = initiative.advisoryBody();
+        if (body == null) {
+            return Optional.empty();
+        }
+        YearView plan = read.toSubmit(year);
+        Draft draft = draft(year, Kind.PLAN, plan);
+        Optional<UUID> request = askAdvisers.execute(new AdviceQuestion(
+                body,
+                initiative.id(),
+                null,
+                null,
+                text.title(Kind.PLAN, initiative.name(), year.number()),
+                text.plan(plan),
+                List.of(draft.paper),
+                days.endOfWorkingDay(bodies.get(body).rule().workingDaysOpen(), clock.instant())));
+        request.ifPresent(it -> freeze(draft, null, it));
+        return request;
+    }
+
+    /** Opens the matter in which the promoter council decides on the plan. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public UUID submitPlan(UUID id) {
+        OperatingYear year = operatingYearRepository.get(id);
+        YearView plan = read.toSubmit(year);
+        return item(year, draft(year, Kind.PLAN, plan), text.plan(plan));
+    }
+
+    /** Opens the matter in which the promoter council decides on the report, and so on the initiative's future. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public UUID submitReport(UUID id, String summary) {
+        OperatingYear year = operatingYearRepository.change(id, OperatingYear::reportSubmitted);
+        YearView report = read.toSubmit(year).reported(summary);
+        return item(year, draft(year, Kind.REPORT, report), text.report(report));
+    }
+
+    private UUID item(OperatingYear year, Draft draft, String told) {
+        Initiative initiative = initiatives.get(year.initiative());
+        UUID body = initiative.body();
+        if (body == null) {
+            throw new StateMoved("problem.no-deciding-body");
+        }
+        int submission = 1
+                + (int) papers.of(year.id()).stream()
+                        .filter(it -> it.kind() == draft.kind && it.item() != null)
+                        .count();
+        UUID item = openItem.execute(new Question(
+                body,
+                ItemKind.YEAR,
+                initiative.id(),
+                null,
+                submission,
+                text.title(draft.kind, initiative.name(), year.number()),
+                told + waivers.lines(initiative.id()),
+                List.of(draft.paper),
+                firms(initiative.id()),
+                initiative.directing()));
+        freeze(draft, item, null);
+        return item;
+    }
+
+    /** The cluster's firms benefit from the initiative, so their seats are proposed for recusal. */
+    private List<String> firms(UUID initiative) {
+        return register.of(initiative).stream()
+                .map(RegisteredActor::actor)
+                .filter(actor -> actor.kind() == ActorKind.FIRM)
+                .map(actor -> actor.name())
+                .toList();
+    }
+
+    private record Draft(OperatingYear year, Kind kind, int number, String content, ItemDocument paper) {}
+
+    private Draft draft(OperatingYear year, Kind kind, YearView view) {
+        int number = papers.of(year.id()).size() + 1;
+        String content = CanonicalJson.of(json.valueToTree(view));
+        String href = "/initiatives/%s/years/%d/papers/%d".formatted(year.initiative(), year.number(), number);
+        return new Draft(
+                year, kind, number, content, new ItemDocument(text.paper(kind, year.number()), href, Sha256.hex(content)));
+    }
+
+    private void freeze(Draft draft, @Nullable UUID item, @Nullable UUID request) {
+        papers.freeze(new YearDocument(
+                UUID.randomUUID(),
+                draft.year.id(),
+                draft.kind,
+                draft.number,
+                item,
+                request,
+                draft.content,
+                draft.paper.sha256(),
+                clock.instant()));
+    }
+}
