@@ -20,8 +20,8 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.initiative.Team;
 import org.hito.initiative.TeamRole;
-import org.hito.organisation.register.ActorRegister;
-import org.hito.organisation.register.RegisteredActor;
+import org.hito.organisation.register.ParticipantRegister;
+import org.hito.organisation.register.RegisteredParticipant;
 import org.hito.platform.PageLimit;
 import org.hito.platform.WorkingDays;
 import org.hito.platform.web.Moments;
@@ -58,7 +58,7 @@ public class InitiativeOverview {
     private final ConditionList conditions;
     private final Team team;
     private final People people;
-    private final ActorRegister actors;
+    private final ParticipantRegister actors;
     private final Documents documents;
     private final Moments moments;
     private final WorkingDays days;
@@ -71,7 +71,7 @@ public class InitiativeOverview {
             ConditionList conditions,
             Team team,
             People people,
-            ActorRegister actors,
+            ParticipantRegister actors,
             Documents documents,
             Moments moments,
             WorkingDays days) {
@@ -134,7 +134,7 @@ public class InitiativeOverview {
 
     private Metrics figures(Initiative initiative) {
         long participants = actors.of(initiative.id()).stream()
-                .filter(RegisteredActor::takesPart)
+                .filter(RegisteredParticipant::takesPart)
                 .count();
         return new Metrics(participants, documents.count(initiative.id()), days(initiative));
     }

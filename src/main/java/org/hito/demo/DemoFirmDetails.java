@@ -6,7 +6,7 @@ import java.util.UUID;
 import org.hito.demo.DatedActions.Action;
 import org.hito.organisation.activity.SetActivityCodes;
 import org.hito.organisation.contact.RecordContact;
-import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.workflow.task.FormCommands;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Profile;
@@ -24,10 +24,10 @@ class DemoFirmDetails implements DemoFeature {
 
     private final DemoTexts texts;
     private final DemoInitiatives initiatives;
-    private final ActorRegister register;
+    private final ParticipantRegister register;
     private final FormCommands commands;
 
-    DemoFirmDetails(DemoTexts texts, DemoInitiatives initiatives, ActorRegister register, FormCommands commands) {
+    DemoFirmDetails(DemoTexts texts, DemoInitiatives initiatives, ParticipantRegister register, FormCommands commands) {
         this.texts = texts;
         this.initiatives = initiatives;
         this.register = register;
@@ -43,7 +43,7 @@ class DemoFirmDetails implements DemoFeature {
     }
 
     private void complete(Sample sample, Firm firm) {
-        UUID id = register.meant(initiatives.named(sample.initiative()), firm.name())
+        UUID id = register.resolve(initiatives.named(sample.initiative()), firm.name())
                 .orElseThrow();
         if (firm.codes() != null) {
             commands.submit(SetActivityCodes.class, id, firm.codes());

@@ -7,7 +7,7 @@ import org.hito.command.Commands;
 import org.hito.command.Target;
 import org.hito.organisation.register.ChangeOrganisation;
 import org.hito.organisation.register.Organisations;
-import org.hito.organisation.sheet.ActorImport;
+import org.hito.organisation.sheet.OrganisationImport;
 import org.hito.organisation.sheet.ConfirmImport;
 import org.hito.organisation.sheet.OrganisationImporter;
 import org.hito.spreadsheet.mapping.Answers;
@@ -51,14 +51,14 @@ class DemoOrganisations {
 
     /** Imports the file as the current user. */
     void importFile() {
-        ActorImport read = importer.read(new UploadedFile(FILE, content()), Answers.NONE, null, null);
+        OrganisationImport read = importer.read(new UploadedFile(FILE, content()), Answers.NONE, null, null);
         if (read.bad() > 0) {
             throw new IllegalStateException(read.bad() + " lines of the demonstration's actors are wrong");
         }
         runner.run(
                 ConfirmImport.class,
                 Target.of(read.id()),
-                new ConfirmImport.SentConfirmation(false, null, null, null, null, null));
+                new ConfirmImport.ImportConfirmationRequest(false, null, null, null, null, null));
     }
 
     /** Records whether each firm is legally constituted, which phase I does not ask. */

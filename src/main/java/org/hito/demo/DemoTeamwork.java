@@ -9,7 +9,7 @@ import org.hito.command.Commands;
 import org.hito.command.Target;
 import org.hito.demo.DatedActions.Action;
 import org.hito.organisation.contact.RecordContact;
-import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.workflow.task.FormCommands;
 import org.hito.workflow.teamwork.AddComment;
 import org.hito.workflow.teamwork.AddTodo;
@@ -35,7 +35,7 @@ class DemoTeamwork implements DemoFeature {
     private final DemoTexts texts;
     private final DemoActionRunner acts;
     private final DemoInitiatives initiatives;
-    private final ActorRegister register;
+    private final ParticipantRegister register;
     private final FormCommands forms;
     private final Commands commands;
 
@@ -43,7 +43,7 @@ class DemoTeamwork implements DemoFeature {
             DemoTexts texts,
             DemoActionRunner acts,
             DemoInitiatives initiatives,
-            ActorRegister register,
+            ParticipantRegister register,
             FormCommands forms,
             Commands commands) {
         this.texts = texts;
@@ -67,7 +67,7 @@ class DemoTeamwork implements DemoFeature {
 
     private void record(Sample sample, Visit visit) {
         UUID initiative = initiatives.named(sample.initiative());
-        UUID firm = register.meant(initiative, visit.firm()).orElseThrow();
+        UUID firm = register.resolve(initiative, visit.firm()).orElseThrow();
         forms.submit(
                 "record-interaction",
                 initiative,

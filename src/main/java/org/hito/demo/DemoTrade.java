@@ -10,7 +10,7 @@ import org.hito.firms.directory.AddListing;
 import org.hito.firms.referral.ReferNeed;
 import org.hito.firms.referral.UpdateReferral;
 import org.hito.initiative.Initiative;
-import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormCommands;
 import org.springframework.context.annotation.Profile;
@@ -33,14 +33,14 @@ class DemoTrade implements DemoFeature {
     private final DemoTexts texts;
     private final DemoInitiatives initiatives;
     private final DemoNeeds needs;
-    private final ActorRegister register;
+    private final ParticipantRegister register;
     private final FormCommands commands;
 
     DemoTrade(
             DemoTexts texts,
             DemoInitiatives initiatives,
             DemoNeeds needs,
-            ActorRegister register,
+            ParticipantRegister register,
             FormCommands commands) {
         this.texts = texts;
         this.initiatives = initiatives;
@@ -75,7 +75,7 @@ class DemoTrade implements DemoFeature {
     private <R> void submit(
             Class<? extends FormCommand<Initiative, R>> command, Sample sample, ObjectNode data, String firmField) {
         UUID initiative = initiatives.named(sample.initiative());
-        UUID firm = register.meant(initiative, data.path(firmField).asString()).orElseThrow();
+        UUID firm = register.resolve(initiative, data.path(firmField).asString()).orElseThrow();
         commands.submit(command, initiative, data.deepCopy().put(firmField, firm.toString()));
     }
 }

@@ -33,7 +33,7 @@ public class MailRecipients {
         }
         return contact == null
                 ? Optional.empty()
-                : contacts.still(contact).flatMap(it -> {
+                : contacts.ifActive(contact).flatMap(it -> {
                     ContactPerson known = it.person();
                     return known == null
                             ? Optional.empty()

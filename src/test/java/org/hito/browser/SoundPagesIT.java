@@ -21,7 +21,7 @@ import org.hito.audit.record.RecordTypes;
 import org.hito.browser.Visitor.Screen;
 import org.hito.journey.ApiClient;
 import org.hito.journey.ReadablePaths;
-import org.hito.organisation.sheet.ActorImport;
+import org.hito.organisation.sheet.OrganisationImport;
 import org.hito.organisation.sheet.OrganisationImporter;
 import org.hito.platform.Actor;
 import org.hito.platform.CurrentActor;
@@ -402,7 +402,7 @@ class SoundPagesIT {
                 .getBytes(StandardCharsets.UTF_8);
         UUID director = UUID.fromString(id("SELECT id::text FROM person WHERE username = 'director'"));
         return currentActor.as(Actor.person(director), () -> {
-            ActorImport read = files.read(
+            OrganisationImport read = files.read(
                     new UploadedFile("Empresas renovadas.csv", file),
                     org.hito.spreadsheet.mapping.Answers.NONE,
                     null,

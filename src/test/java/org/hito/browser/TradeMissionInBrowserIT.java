@@ -14,9 +14,9 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import org.camunda.bpm.engine.ManagementService;
 import org.hito.browser.Visitor.Screen;
-import org.hito.organisation.register.ActorFacts;
+import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.ActorKind;
-import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.ChainLink;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.MovableClock;
@@ -50,7 +50,7 @@ class TradeMissionInBrowserIT {
     JdbcTemplate jdbc;
 
     @Autowired
-    ActorRegister register;
+    ParticipantRegister register;
 
     @Autowired
     TransactionTemplate transaction;
@@ -99,10 +99,10 @@ class TradeMissionInBrowserIT {
         PlainVisitor director = plain().open("/initiatives/new");
         Answers.submit(director, director.form().fill("name", "Confección para el Caribe"));
         String id = one("SELECT id::text FROM initiative WHERE name = ?", "Confección para el Caribe");
-        transaction.executeWithoutResult(status -> register.tell(
+        transaction.executeWithoutResult(status -> register.register(
                 UUID.fromString(id),
                 IntStream.range(0, FIRMS)
-                        .mapToObj(it -> new ActorFacts(
+                        .mapToObj(it -> new OrganisationFacts(
                                 name(it), ActorKind.FIRM, LINKS[it % LINKS.length], null, null, null, null, null, null))
                         .toList()));
         for (int i = 0; i < WRITTEN_TO; i++) {

@@ -20,7 +20,7 @@ import java.util.concurrent.Future;
 import org.hito.council.round.CouncilScene;
 import org.hito.council.rule.CouncilRule;
 import org.hito.creation.phase.CreationScene;
-import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.KnownFirm;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
@@ -69,7 +69,7 @@ class ConditionalWritesTest {
     Community community;
 
     @Autowired
-    ActorRegister register;
+    ParticipantRegister register;
 
     @Autowired
     FormCommands forms;
@@ -301,8 +301,8 @@ class ConditionalWritesTest {
     private String firm(CreationScene.Stage stage) {
         String name = "Telares " + UUID.randomUUID();
         return community.inTransaction(() -> {
-            register.tell(stage.initiative(), List.of(KnownFirm.named(name)));
-            return register.meant(stage.initiative(), name).orElseThrow().toString();
+            register.register(stage.initiative(), List.of(KnownFirm.named(name)));
+            return register.resolve(stage.initiative(), name).orElseThrow().toString();
         });
     }
 

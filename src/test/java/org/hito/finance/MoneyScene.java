@@ -13,7 +13,7 @@ import org.hito.audit.Difference;
 import org.hito.audit.RecordCheck;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
-import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.KnownFirm;
 import org.hito.platform.CommunityCalendar;
 import org.hito.project.register.Budget;
@@ -248,13 +248,13 @@ public final class MoneyScene {
 
     /** A firm that takes part in the initiative. Returns its id. */
     public String firm(String name) {
-        ActorRegister register = beans.getBean(ActorRegister.class);
+        ParticipantRegister register = beans.getBean(ParticipantRegister.class);
         String unique = name + " " + UUID.randomUUID();
         scene.inTransaction(() -> {
-            register.tell(stage.initiative(), List.of(KnownFirm.named(unique)));
+            register.register(stage.initiative(), List.of(KnownFirm.named(unique)));
             return unique;
         });
-        return register.meant(stage.initiative(), unique).orElseThrow().toString();
+        return register.resolve(stage.initiative(), unique).orElseThrow().toString();
     }
 
     public <T> T bean(Class<T> type) {

@@ -15,7 +15,7 @@ import org.hito.audit.RecordCheck;
 import org.hito.creation.phase.CreationScene;
 import org.hito.firms.need.PhaseNeeds;
 import org.hito.identity.PeopleRegister;
-import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.KnownFirm;
 import org.hito.platform.Actor;
 import org.hito.platform.CommunityCalendar;
@@ -47,7 +47,7 @@ class FirmTradeTest {
     CreationScene scene;
 
     @Autowired
-    ActorRegister register;
+    ParticipantRegister register;
 
     @Autowired
     PhaseNeeds phaseNeeds;
@@ -280,8 +280,8 @@ class FirmTradeTest {
 
     private Firm firm(CreationScene.Stage in, String prefix) {
         String name = prefix + " " + UUID.randomUUID();
-        transaction.executeWithoutResult(status -> register.tell(in.initiative(), List.of(KnownFirm.named(name))));
-        Firm firm = new Firm(register.meant(in.initiative(), name).orElseThrow(), name, scene.person("firm", null));
+        transaction.executeWithoutResult(status -> register.register(in.initiative(), List.of(KnownFirm.named(name))));
+        Firm firm = new Firm(register.resolve(in.initiative(), name).orElseThrow(), name, scene.person("firm", null));
         return actor.as(Actor.person(scene.person("admin", "ADMINISTRATOR")), () -> {
             people.change(firm.account(), new PeopleRegister.Change(null, null, null, null, name));
             return firm;

@@ -16,7 +16,7 @@ import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.journey.RoundTripCounter.User;
-import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.KnownFirm;
 import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;
@@ -61,7 +61,7 @@ class RoundTripsIT {
     Community community;
 
     @Autowired
-    ActorRegister register;
+    ParticipantRegister register;
 
     @Autowired
     CreationScene creation;
@@ -279,8 +279,8 @@ class RoundTripsIT {
     private String firm(Stage stage) {
         String name = "Telares " + UUID.randomUUID();
         return community.inTransaction(() -> {
-            register.tell(stage.initiative(), List.of(KnownFirm.named(name)));
-            return register.meant(stage.initiative(), name).orElseThrow().toString();
+            register.register(stage.initiative(), List.of(KnownFirm.named(name)));
+            return register.resolve(stage.initiative(), name).orElseThrow().toString();
         });
     }
 

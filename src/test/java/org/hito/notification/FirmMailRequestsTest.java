@@ -17,9 +17,9 @@ import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.firms.question.OutcomeQuestionScheduler;
 import org.hito.firms.reminder.PaymentReminderScheduler;
 import org.hito.firms.service.ServiceLine;
-import org.hito.organisation.register.ActorFacts;
+import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.ActorKind;
-import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
@@ -50,7 +50,7 @@ class FirmMailRequestsTest {
     CreationScene creation;
 
     @Autowired
-    ActorRegister register;
+    ParticipantRegister register;
 
     @Autowired
     RecordingMailSender door;
@@ -420,8 +420,8 @@ class FirmMailRequestsTest {
     private String firm() {
         String name = "Telares " + UUID.randomUUID();
         transaction.executeWithoutResult(
-                status -> register.tell(stage.initiative(), List.of(ActorFacts.named(name, ActorKind.FIRM))));
-        return register.meant(stage.initiative(), name).orElseThrow().toString();
+                status -> register.register(stage.initiative(), List.of(OrganisationFacts.named(name, ActorKind.FIRM))));
+        return register.resolve(stage.initiative(), name).orElseThrow().toString();
     }
 
     private void contact(String firm, String purpose, String mail) {

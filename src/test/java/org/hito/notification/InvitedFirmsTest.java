@@ -12,9 +12,9 @@ import java.util.Locale;
 import java.util.UUID;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
-import org.hito.organisation.register.ActorFacts;
+import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.ActorKind;
-import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.platform.CommunityCalendar;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
@@ -43,7 +43,7 @@ class InvitedFirmsTest {
     CreationScene creation;
 
     @Autowired
-    ActorRegister register;
+    ParticipantRegister register;
 
     @Autowired
     CommunityCalendar calendar;
@@ -65,8 +65,8 @@ class InvitedFirmsTest {
         stage = creation.registered();
         String name = "Telares " + UUID.randomUUID();
         transaction.executeWithoutResult(
-                status -> register.tell(stage.initiative(), List.of(ActorFacts.named(name, ActorKind.FIRM))));
-        firm = register.meant(stage.initiative(), name).orElseThrow().toString();
+                status -> register.register(stage.initiative(), List.of(OrganisationFacts.named(name, ActorKind.FIRM))));
+        firm = register.resolve(stage.initiative(), name).orElseThrow().toString();
         door.gone.clear();
     }
 

@@ -18,9 +18,9 @@ import org.hito.council.round.CastBallot.BallotContent;
 import org.hito.council.round.Condition;
 import org.hito.council.rule.CouncilRule;
 import org.hito.council.rule.Vote;
-import org.hito.organisation.register.ActorFacts;
+import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.ActorKind;
-import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.platform.Actor;
 import org.hito.platform.CurrentActor;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +37,7 @@ public class Community {
     private final JdbcClient jdbc;
     private final CurrentActor currentActor;
     private final TransactionTemplate transaction;
-    private final ActorRegister register;
+    private final ParticipantRegister register;
     private final AuditLog auditLog;
     private final Clock clock;
     private final CouncilCommands councils;
@@ -46,7 +46,7 @@ public class Community {
             JdbcClient jdbc,
             CurrentActor currentActor,
             TransactionTemplate transaction,
-            ActorRegister register,
+            ParticipantRegister register,
             AuditLog auditLog,
             Clock clock,
             CouncilCommands councils) {
@@ -127,7 +127,7 @@ public class Community {
         run(
                 person("teller", null),
                 () -> inTransaction(() -> {
-                    register.tell(initiative, List.of(ActorFacts.named(name, kind)));
+                    register.register(initiative, List.of(OrganisationFacts.named(name, kind)));
                     return name;
                 }));
     }

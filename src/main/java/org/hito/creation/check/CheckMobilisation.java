@@ -5,9 +5,9 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.council.rule.RuleMessage;
 import org.hito.initiative.Phase;
-import org.hito.organisation.register.ActorKindsPolicy;
-import org.hito.organisation.register.ActorRegister;
-import org.hito.organisation.register.RegisteredActor;
+import org.hito.organisation.register.ParticipantKindsPolicy;
+import org.hito.organisation.register.ParticipantRegister;
+import org.hito.organisation.register.RegisteredParticipant;
 import org.hito.workflow.engine.Decisions;
 import org.hito.workflow.task.FormEntries;
 import org.hito.workflow.task.FormEntry;
@@ -20,12 +20,12 @@ import tools.jackson.databind.JsonNode;
 @Component
 public class CheckMobilisation {
 
-    private final ActorRegister register;
+    private final ParticipantRegister register;
     private final FormEntries entries;
     private final Decisions decisions;
     private final PhaseChecks checks;
 
-    CheckMobilisation(ActorRegister register, FormEntries entries, Decisions decisions, PhaseChecks checks) {
+    CheckMobilisation(ParticipantRegister register, FormEntries entries, Decisions decisions, PhaseChecks checks) {
         this.register = register;
         this.entries = entries;
         this.decisions = decisions;
@@ -35,8 +35,8 @@ public class CheckMobilisation {
     /** Returns true if nothing is missing. */
     @Transactional(propagation = Propagation.MANDATORY)
     public boolean execute(UUID initiative, int round, String processDefinitionId) {
-        var kinds = ActorKindsPolicy.check(
-                register.of(initiative).stream().map(RegisteredActor::actor).toList());
+        var kinds = ParticipantKindsPolicy.check(
+                register.of(initiative).stream().map(RegisteredParticipant::actor).toList());
         List<RuleMessage> missing =
                 kinds.met() || entries.newest(initiative, "identify-actors").isPresent()
                         ? kinds.reasons().stream().map(RuleMessage::of).toList()

@@ -3,7 +3,7 @@ package org.hito.creation.check;
 import java.util.UUID;
 import org.hito.council.rule.RuleMessage;
 import org.hito.initiative.Phase;
-import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.workflow.engine.Decisions;
 import org.hito.workflow.task.FormEntries;
 import org.hito.workflow.task.FormEntry;
@@ -17,12 +17,12 @@ import tools.jackson.databind.node.MissingNode;
 @Component
 public class CheckReadiness {
 
-    private final ActorRegister register;
+    private final ParticipantRegister register;
     private final FormEntries entries;
     private final Decisions decisions;
     private final PhaseChecks checks;
 
-    CheckReadiness(ActorRegister register, FormEntries entries, Decisions decisions, PhaseChecks checks) {
+    CheckReadiness(ParticipantRegister register, FormEntries entries, Decisions decisions, PhaseChecks checks) {
         this.register = register;
         this.entries = entries;
         this.decisions = decisions;

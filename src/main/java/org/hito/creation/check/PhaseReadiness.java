@@ -10,9 +10,9 @@ import java.util.function.Predicate;
 import java.util.stream.StreamSupport;
 import org.hito.council.rule.RuleMessage;
 import org.hito.organisation.register.ActorKind;
-import org.hito.organisation.register.ActorKindsPolicy;
+import org.hito.organisation.register.ParticipantKindsPolicy;
 import org.hito.organisation.register.KindGroup;
-import org.hito.organisation.register.RegisteredActor;
+import org.hito.organisation.register.RegisteredParticipant;
 import org.hito.workflow.engine.Decisions;
 import org.hito.workflow.engine.Decisions.Evaluation;
 import tools.jackson.databind.JsonNode;
@@ -39,8 +39,8 @@ public final class PhaseReadiness {
     private PhaseReadiness() {}
 
     /** @param entered newest data of a form by its id; an empty object where there is none */
-    static Map<String, Object> inputs(List<RegisteredActor> actors, Function<String, JsonNode> entered) {
-        List<RegisteredActor> committed =
+    static Map<String, Object> inputs(List<RegisteredParticipant> actors, Function<String, JsonNode> entered) {
+        List<RegisteredParticipant> committed =
                 actors.stream().filter(it -> !it.commitments().isEmpty()).toList();
         JsonNode resources = entered.apply("secure-resources");
         JsonNode organisation = entered.apply("design-organisation");
@@ -64,8 +64,8 @@ public final class PhaseReadiness {
         inputs.put(
                 "memberKinds",
                 KindGroup.REQUIRED.size()
-                        - ActorKindsPolicy.check(actors.stream()
-                                        .map(RegisteredActor::actor)
+                        - ParticipantKindsPolicy.check(actors.stream()
+                                        .map(RegisteredParticipant::actor)
                                         .toList())
                                 .missing()
                                 .size());

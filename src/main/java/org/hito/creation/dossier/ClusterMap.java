@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import org.hito.organisation.register.ClusterActor;
+import org.hito.organisation.register.ClusterParticipant;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -99,7 +99,7 @@ public record ClusterMap(int width, int height, List<Heading> headings, List<Box
         components.forEach((role, found) -> {
             for (int i = 0; i < found.size(); i++) {
                 Box box = box(found.get(i), role, i, below);
-                boxes.putIfAbsent(ClusterActor.normalised(box.title()), box);
+                boxes.putIfAbsent(ClusterParticipant.normalised(box.title()), box);
             }
         });
         if (boxes.isEmpty()) {
@@ -156,8 +156,8 @@ public record ClusterMap(int width, int height, List<Heading> headings, List<Box
         int number = 0;
         for (JsonNode link : data.path("links")) {
             number++;
-            Box from = boxes.get(ClusterActor.normalised(link.path("from").asString("")));
-            Box to = boxes.get(ClusterActor.normalised(link.path("to").asString("")));
+            Box from = boxes.get(ClusterParticipant.normalised(link.path("from").asString("")));
+            Box to = boxes.get(ClusterParticipant.normalised(link.path("to").asString("")));
             if (from != null && to != null && from != to) {
                 lines.add(new Line(
                         number,

@@ -4,8 +4,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
-import org.hito.organisation.register.ActorRegister;
-import org.hito.organisation.register.RegisteredActor;
+import org.hito.organisation.register.ParticipantRegister;
+import org.hito.organisation.register.RegisteredParticipant;
 import org.hito.organisation.register.Standing;
 import org.hito.platform.SearchWords;
 import org.springframework.stereotype.Component;
@@ -17,13 +17,13 @@ public class NonAdmittedFirmFinder {
 
     private static final Set<Standing> OUTSIDE = Set.of(Standing.NOT_ADMITTED, Standing.TO_COMPLETE);
 
-    private final ActorRegister register;
+    private final ParticipantRegister register;
 
-    NonAdmittedFirmFinder(ActorRegister register) {
+    NonAdmittedFirmFinder(ParticipantRegister register) {
         this.register = register;
     }
 
-    public List<RegisteredActor> of(UUID initiative, DossierView dossier) {
+    public List<RegisteredParticipant> of(UUID initiative, DossierView dossier) {
         Set<String> words = new HashSet<>();
         dossier.sections().forEach(it -> collect(it.data(), words));
         return register.of(initiative).stream()

@@ -105,7 +105,7 @@ public class ReadDossier {
         List<Section> sections = new ArrayList<>();
         JsonNode registration = dossier.path("registration");
         // a submitted dossier shows the names that it was submitted with
-        Map<String, String> renamed = submitted == null ? formerNames.now(initiative) : Map.of();
+        Map<String, String> renamed = submitted == null ? formerNames.currentNames(initiative) : Map.of();
         // people are stored by username and shown by name
         Map<String, List<FormOption>> team = options.all();
         if (registration.isObject()) {

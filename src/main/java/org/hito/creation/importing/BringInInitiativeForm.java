@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.hito.finance.contribution.ContributionSource;
 import org.hito.finance.contribution.ContributionStatus;
 import org.hito.initiative.Phase;
-import org.hito.organisation.register.ActorFacts;
+import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.ChainLink;
 import org.hito.organisation.register.CommitmentKind;
@@ -69,8 +69,8 @@ public record BringInInitiativeForm(
             @Nullable Boolean constituted,
             String municipality) {
 
-        ActorFacts facts(String registeredName) {
-            return new ActorFacts(
+        OrganisationFacts facts(String registeredName) {
+            return new OrganisationFacts(
                     registeredName,
                     kind,
                     chainLink,
@@ -79,7 +79,7 @@ public record BringInInitiativeForm(
                     municipality,
                     null,
                     null,
-                    ActorFacts.ticked(constituted));
+                    OrganisationFacts.ticked(constituted));
         }
     }
 

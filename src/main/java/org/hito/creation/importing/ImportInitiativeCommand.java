@@ -20,7 +20,7 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.MilestonePlan;
 import org.hito.initiative.Phase;
 import org.hito.initiative.Registration;
-import org.hito.organisation.register.ActorTaxIds;
+import org.hito.organisation.register.ParticipantTaxIds;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.Answers;
@@ -60,7 +60,7 @@ public class ImportInitiativeCommand implements FormCommand<None, Initiative> {
     private final JsonMapper json;
     private final FormSubmission submission;
     private final ImportNameWarnings known;
-    private final ActorTaxIds taxIds;
+    private final ParticipantTaxIds taxIds;
     private final RequestImportConfirmation requestImportConfirmation;
 
     ImportInitiativeCommand(
@@ -72,7 +72,7 @@ public class ImportInitiativeCommand implements FormCommand<None, Initiative> {
             JsonMapper json,
             FormSubmission submission,
             ImportNameWarnings known,
-            ActorTaxIds taxIds,
+            ParticipantTaxIds taxIds,
             RequestImportConfirmation requestImportConfirmation) {
         this.importInitiative = importInitiative;
         this.dates = dates;

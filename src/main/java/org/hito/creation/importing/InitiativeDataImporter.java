@@ -10,9 +10,9 @@ import java.util.function.UnaryOperator;
 import org.hito.creation.phase.Registrations;
 import org.hito.finance.contribution.PhaseContributions;
 import org.hito.form.FormDataValidator;
-import org.hito.organisation.register.ActorFacts;
-import org.hito.organisation.register.ActorRegister;
-import org.hito.organisation.register.ActorTaxIds;
+import org.hito.organisation.register.OrganisationFacts;
+import org.hito.organisation.register.ParticipantRegister;
+import org.hito.organisation.register.ParticipantTaxIds;
 import org.hito.organisation.register.Commitment;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.PlainName;
@@ -33,8 +33,8 @@ import tools.jackson.databind.node.ObjectNode;
 @Component
 class InitiativeDataImporter {
 
-    private final ActorRegister register;
-    private final ActorTaxIds taxIds;
+    private final ParticipantRegister register;
+    private final ParticipantTaxIds taxIds;
     private final PhaseContributions resources;
     private final Registrations registrations;
     private final FormEntries entries;
@@ -44,8 +44,8 @@ class InitiativeDataImporter {
     private final Clock clock;
 
     InitiativeDataImporter(
-            ActorRegister register,
-            ActorTaxIds taxIds,
+            ParticipantRegister register,
+            ParticipantTaxIds taxIds,
             PhaseContributions resources,
             Registrations registrations,
             FormEntries entries,
@@ -67,11 +67,11 @@ class InitiativeDataImporter {
     void importData(UUID initiative, BringInInitiativeForm form, ObjectNode data) {
         registrations.save(initiative, forms.latest(Registrations.FORM), registration(form, data));
         UnaryOperator<String> registered = registerTaxIds(initiative, form);
-        List<ActorFacts> actors = orEmpty(form.actors()).stream()
+        List<OrganisationFacts> actors = orEmpty(form.actors()).stream()
                 .map(it -> it.facts(registered.apply(it.name())))
                 .toList();
         if (!actors.isEmpty()) {
-            register.tell(initiative, actors);
+            register.register(initiative, actors);
             saveAnswers(initiative, "identify-actors", "actors", asRegistered(data.path("actors"), "name", registered));
         }
         List<Commitment> commitments = orEmpty(form.commitments()).stream()

@@ -20,9 +20,9 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Phase;
 import org.hito.organisation.register.ActorKind;
-import org.hito.organisation.register.ActorRegister;
-import org.hito.organisation.register.ClusterActor;
-import org.hito.organisation.register.RegisteredActor;
+import org.hito.organisation.register.ParticipantRegister;
+import org.hito.organisation.register.ClusterParticipant;
+import org.hito.organisation.register.RegisteredParticipant;
 import org.hito.platform.CanonicalJson;
 import org.hito.platform.Sha256;
 import org.hito.platform.StateMoved;
@@ -40,7 +40,7 @@ public class CompileDossier {
     private final DossierContent content;
     private final FrozenDossiers frozen;
     private final MilestoneItemTexts milestoneItemTexts;
-    private final ActorRegister register;
+    private final ParticipantRegister register;
     private final OpenItem openItem;
     private final NotifyDelay delay;
     private final AuditLog auditLog;
@@ -51,7 +51,7 @@ public class CompileDossier {
             DossierContent content,
             FrozenDossiers frozen,
             MilestoneItemTexts milestoneItemTexts,
-            ActorRegister register,
+            ParticipantRegister register,
             OpenItem openItem,
             NotifyDelay delay,
             AuditLog auditLog,
@@ -140,9 +140,9 @@ public class CompileDossier {
     /** Firms of the cluster benefit from every milestone, so a seat of one of them is proposed for recusal. */
     private List<String> firms(UUID initiative) {
         return register.of(initiative).stream()
-                .map(RegisteredActor::actor)
+                .map(RegisteredParticipant::actor)
                 .filter(actor -> actor.kind() == ActorKind.FIRM)
-                .map(ClusterActor::name)
+                .map(ClusterParticipant::name)
                 .toList();
     }
 }

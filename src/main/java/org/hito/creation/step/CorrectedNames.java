@@ -10,7 +10,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.creation.dossier.NamedOrganisations;
 import org.hito.creation.dossier.CorrectionWarnings;
-import org.hito.organisation.merge.NamedWrongly;
+import org.hito.organisation.merge.OrganisationNameCorrector;
 import org.hito.platform.PlainName;
 import org.hito.workflow.correction.AnswersCorrected;
 import org.hito.workflow.task.FormEntries;
@@ -28,10 +28,10 @@ import tools.jackson.databind.JsonNode;
 class CorrectedNames implements CorrectionWarnings {
 
     private final FormEntries entries;
-    private final NamedWrongly wrong;
+    private final OrganisationNameCorrector wrong;
     private final MessageSource messages;
 
-    CorrectedNames(FormEntries entries, NamedWrongly wrong, MessageSource messages) {
+    CorrectedNames(FormEntries entries, OrganisationNameCorrector wrong, MessageSource messages) {
         this.entries = entries;
         this.wrong = wrong;
         this.messages = messages;
@@ -52,7 +52,7 @@ class CorrectedNames implements CorrectionWarnings {
         return initiative == null
                 ? List.of()
                 : namedWrongly(initiative, correction).stream()
-                        .flatMap(it -> wrong.joins(initiative, it).map(now -> joined(it.was(), now)).stream())
+                        .flatMap(it -> wrong.mergeTarget(initiative, it).map(now -> joined(it.was(), now)).stream())
                         .toList();
     }
 
@@ -61,7 +61,7 @@ class CorrectedNames implements CorrectionWarnings {
                 "creation.correction.joins", new Object[] {was, now}, LocaleContextHolder.getLocale());
     }
 
-    private List<NamedWrongly.Name> namedWrongly(UUID initiative, AnswersCorrected event) {
+    private List<OrganisationNameCorrector.Name> namedWrongly(UUID initiative, AnswersCorrected event) {
         Map<String, String> before =
                 NamedOrganisations.in(event.schema(), event.before().data());
         Map<String, String> after = NamedOrganisations.in(event.schema(), event.after());
@@ -71,14 +71,14 @@ class CorrectedNames implements CorrectionWarnings {
         }
         Set<String> known = plain(before.values());
         List<FormEntry> given = entries.of(initiative);
-        List<NamedWrongly.Name> names = new ArrayList<>();
+        List<OrganisationNameCorrector.Name> names = new ArrayList<>();
         before.forEach((place, was) -> {
             String now = after.get(place);
             boolean respelt =
                     now != null && !now.equals(was) && PlainName.of(now).equals(PlainName.of(was));
             if (respelt || !kept.contains(PlainName.of(was))) {
                 boolean another = now != null && !respelt && known.contains(PlainName.of(now));
-                names.add(new NamedWrongly.Name(
+                names.add(new OrganisationNameCorrector.Name(
                         was,
                         another ? null : now,
                         !earlier(given, event.before(), was),

@@ -9,7 +9,7 @@ import org.hito.form.FormField;
 import org.hito.form.GridView;
 import org.hito.organisation.enrolment.AdmissionPreview;
 import org.hito.organisation.enrolment.Eligibility;
-import org.hito.organisation.register.ActorFacts;
+import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.ChainLink;
 import org.hito.organisation.sheet.OrganisationRowsReader;
@@ -46,9 +46,9 @@ class ParticipantGridRows implements GridRows {
     public Map<Integer, GridView.Verdict> verdicts(UUID initiative, FormField list, JsonNode rows) {
         boolean firmsOnly = FormField.flatten(list.children()).stream()
                 .noneMatch(it -> it.key().equals("kind"));
-        List<ActorFacts> facts =
+        List<OrganisationFacts> facts =
                 rows.valueStream().map(it -> facts(it, firmsOnly)).toList();
-        Map<ActorFacts, AdmissionPreview.Outcome> outcomes = admission.of(
+        Map<OrganisationFacts, AdmissionPreview.Outcome> outcomes = admission.of(
                 initiative,
                 facts.stream().filter(it -> !PlainName.of(it.name()).isEmpty()).toList());
         Map<Integer, GridView.Verdict> verdicts = new HashMap<>();
@@ -61,9 +61,9 @@ class ParticipantGridRows implements GridRows {
         return verdicts;
     }
 
-    private static ActorFacts facts(JsonNode row, boolean firmsOnly) {
+    private static OrganisationFacts facts(JsonNode row, boolean firmsOnly) {
         String municipality = row.path("municipality").asString("").strip();
-        return new ActorFacts(
+        return new OrganisationFacts(
                 row.path("name").asString(""),
                 firmsOnly ? ActorKind.FIRM : constant(ActorKind.values(), row.path("kind")),
                 constant(ChainLink.values(), row.path("chainLink")),
@@ -72,7 +72,7 @@ class ParticipantGridRows implements GridRows {
                 municipality.isEmpty() ? null : municipality,
                 null,
                 null,
-                ActorFacts.ticked(row.path("constituted").asBoolean(false)));
+                OrganisationFacts.ticked(row.path("constituted").asBoolean(false)));
     }
 
     private static <E extends Enum<E>> @Nullable E constant(E[] constants, JsonNode value) {

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.Contributions;
-import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.springframework.stereotype.Component;
@@ -20,9 +20,9 @@ import org.springframework.stereotype.Component;
 public class ReceivedMoneyRule {
 
     private final Contributions contributions;
-    private final ActorRegister register;
+    private final ParticipantRegister register;
 
-    ReceivedMoneyRule(Contributions contributions, ActorRegister register) {
+    ReceivedMoneyRule(Contributions contributions, ParticipantRegister register) {
         this.contributions = contributions;
         this.register = register;
     }
@@ -60,7 +60,7 @@ public class ReceivedMoneyRule {
     private Optional<Promised> matchingRow(UUID initiative, Collection<Promised> rows, Contribution contribution) {
         return rows.stream()
                 .filter(it -> it.matches(contribution))
-                .filter(it -> register.meant(initiative, it.contributor())
+                .filter(it -> register.resolve(initiative, it.contributor())
                         .filter(contribution.organisation()::equals)
                         .isPresent())
                 .findFirst();

@@ -10,7 +10,7 @@ import org.hito.council.round.Round;
 import org.hito.finance.contribution.Contribution;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeYears.OwnedAction;
-import org.hito.organisation.register.RegisteredActor;
+import org.hito.organisation.register.RegisteredParticipant;
 import org.hito.project.register.Project;
 
 /**
@@ -30,7 +30,7 @@ record Ground(
         List<Contribution> expected,
         List<Project> projects,
         List<Round> votes,
-        List<RegisteredActor> actors,
+        List<RegisteredParticipant> actors,
         List<OwnedAction> actions,
         boolean readsWork) {
 

@@ -19,7 +19,7 @@ import org.hito.initiative.FirmsOfCluster;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.TeamAccess;
 import org.hito.initiative.InitiativeYears;
-import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.FormerNames;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
@@ -34,7 +34,7 @@ class InitiativeDependencyLoader {
     private final Bodies bodies;
     private final FirmsOfCluster firms;
     private final FormerNames formerNames;
-    private final ActorRegister actors;
+    private final ParticipantRegister actors;
     private final ContributionList contributions;
     private final Projects projects;
     private final ProjectList projectList;
@@ -46,7 +46,7 @@ class InitiativeDependencyLoader {
             Bodies bodies,
             FirmsOfCluster firms,
             FormerNames formerNames,
-            ActorRegister actors,
+            ParticipantRegister actors,
             ContributionList contributions,
             Projects projects,
             ProjectList projectList,
@@ -72,7 +72,7 @@ class InitiativeDependencyLoader {
         Set<UUID> seen = projectList.seen(running);
         return new Ground(
                 initiative,
-                new InstitutionNameMatcher(firms.known(id), formerNames.now(id)),
+                new InstitutionNameMatcher(firms.known(id), formerNames.currentNames(id)),
                 seats(initiative),
                 standing.stream().filter(it -> it.outstanding().signum() > 0).toList(),
                 projects.all(running.stream().filter(seen::contains).toList()),

@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.council.body.Seat;
 import org.hito.initiative.KnownFirms;
-import org.hito.organisation.register.ClusterActor;
+import org.hito.organisation.register.ClusterParticipant;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +19,7 @@ record InstitutionNameMatcher(KnownFirms firms, Map<String, String> today) {
     String key(String name) {
         return firms.named(name)
                 .map(UUID::toString)
-                .orElseGet(() -> firms.key(today.getOrDefault(ClusterActor.normalised(name), name)));
+                .orElseGet(() -> firms.key(today.getOrDefault(ClusterParticipant.normalised(name), name)));
     }
 
     /** A firm's seat keeps its key when the firm is renamed. */

@@ -5,7 +5,7 @@ import org.hito.council.decision.Decision;
 import org.hito.dashboard.timeline.Timeline;
 import org.hito.dashboard.report.PendingDecisions.PendingDecision;
 import org.hito.operation.year.RunningYear;
-import org.hito.organisation.register.RegisteredActor;
+import org.hito.organisation.register.RegisteredParticipant;
 import org.hito.project.register.ProjectSummary;
 import org.hito.results.reading.ReadIndicator;
 import org.jspecify.annotations.Nullable;
@@ -27,5 +27,5 @@ public record Chapter(
         @Nullable RunningYear year,
         List<ReadIndicator> indicators,
         List<ProjectSummary> projects,
-        List<RegisteredActor> firms,
+        List<RegisteredParticipant> firms,
         boolean changed) {}

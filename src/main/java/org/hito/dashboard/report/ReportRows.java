@@ -19,7 +19,7 @@ import org.hito.initiative.ClosureOutcomes;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.year.RunningYear;
 import org.hito.organisation.register.FirmSize;
-import org.hito.organisation.register.RegisteredActor;
+import org.hito.organisation.register.RegisteredParticipant;
 import org.hito.platform.CommunityCalendar;
 import org.hito.project.register.ProjectSummary;
 import org.hito.results.indicator.Baseline;
@@ -199,7 +199,7 @@ class ReportRows {
                 project.budget().spent());
     }
 
-    private static List<Object> firms(List<RegisteredActor> firms) {
+    private static List<Object> firms(List<RegisteredParticipant> firms) {
         return row(
                 firms.size(),
                 count(firms, FirmSize.LARGE),
@@ -210,7 +210,7 @@ class ReportRows {
                 firms.stream().filter(it -> it.actor().anchor()).count());
     }
 
-    private static long count(List<RegisteredActor> firms, @Nullable FirmSize size) {
+    private static long count(List<RegisteredParticipant> firms, @Nullable FirmSize size) {
         return firms.stream().filter(it -> it.actor().size() == size).count();
     }
 

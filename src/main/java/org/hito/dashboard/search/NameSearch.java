@@ -16,7 +16,7 @@ import org.hito.council.round.RoundList;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeList;
 import org.hito.initiative.Initiatives;
-import org.hito.organisation.register.ActorSearch;
+import org.hito.organisation.register.ParticipantSearch;
 import org.hito.platform.Cursor;
 import org.hito.platform.PlainName;
 import org.hito.platform.SearchWords;
@@ -36,10 +36,10 @@ public class NameSearch {
 
     private final InitiativeList list;
     private final Initiatives initiatives;
-    private final ActorSearch actors;
+    private final ParticipantSearch actors;
     private final RoundList items;
 
-    NameSearch(InitiativeList list, Initiatives initiatives, ActorSearch actors, RoundList items) {
+    NameSearch(InitiativeList list, Initiatives initiatives, ParticipantSearch actors, RoundList items) {
         this.list = list;
         this.initiatives = initiatives;
         this.actors = actors;
@@ -50,12 +50,12 @@ public class NameSearch {
         if (SearchWords.patterns(text).length == 0) {
             return Found.NOTHING;
         }
-        List<ActorSearch.Found> found =
-                inAnyForm(actors::find, ActorSearch.Found::name, ActorSearch.Found::id, text, limit);
+        List<ParticipantSearch.Found> found =
+                inAnyForm(actors::find, ParticipantSearch.Found::name, ParticipantSearch.Found::id, text, limit);
         Map<UUID, Initiative> of =
                 initiatives
                         .all(found.stream()
-                                .map(ActorSearch.Found::initiative)
+                                .map(ParticipantSearch.Found::initiative)
                                 .distinct()
                                 .toList())
                         .stream()

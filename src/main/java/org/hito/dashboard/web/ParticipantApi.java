@@ -16,12 +16,12 @@ import org.hito.finance.contribution.InKind;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeAccess.Sight;
-import org.hito.organisation.register.ActorKindsPolicy;
-import org.hito.organisation.register.ActorRegister;
-import org.hito.organisation.register.ClusterActor;
+import org.hito.organisation.register.ParticipantKindsPolicy;
+import org.hito.organisation.register.ParticipantRegister;
+import org.hito.organisation.register.ClusterParticipant;
 import org.hito.organisation.register.Commitment;
 import org.hito.organisation.register.KindGroup;
-import org.hito.organisation.register.RegisteredActor;
+import org.hito.organisation.register.RegisteredParticipant;
 import org.hito.organisation.register.Standing;
 import org.hito.platform.Ids;
 import org.hito.platform.web.ApiSubject;
@@ -47,7 +47,7 @@ class ParticipantApi {
      * @param reasons the codes of the rules that a firm fails, or of the missing data
      */
     record Item(
-            ClusterActor actor,
+            ClusterParticipant actor,
             UUID organisation,
             List<Commitment> commitments,
             List<ContributionSummary> contributions,
@@ -83,11 +83,11 @@ class ParticipantApi {
         }
     }
 
-    private final ActorRegister register;
+    private final ParticipantRegister register;
     private final ContributionList contributions;
     private final InitiativeAccess access;
 
-    ParticipantApi(ActorRegister register, ContributionList contributions, InitiativeAccess access) {
+    ParticipantApi(ParticipantRegister register, ContributionList contributions, InitiativeAccess access) {
         this.register = register;
         this.contributions = contributions;
         this.access = access;
@@ -97,8 +97,8 @@ class ParticipantApi {
     @Operation(operationId = "actor_data", summary = "List the organisations that take part in an initiative")
     Register data(@PathVariable String id) {
         Initiative initiative = access.visible(Ids.ofInitiative(id));
-        List<RegisteredActor> actors = register.of(initiative.id());
-        ActorKindsPolicy.Verdict verdict = verdict(actors);
+        List<RegisteredParticipant> actors = register.of(initiative.id());
+        ParticipantKindsPolicy.Verdict verdict = verdict(actors);
         Map<UUID, List<ContributionSummary>> given = contributionsByOrganisation(initiative);
         boolean team = access.sight(initiative) == Sight.TEAM;
         return new Register(
@@ -121,8 +121,8 @@ class ParticipantApi {
                         Contribution::organisation, Collectors.mapping(ContributionSummary::of, Collectors.toList())));
     }
 
-    private static ActorKindsPolicy.Verdict verdict(List<RegisteredActor> actors) {
-        return ActorKindsPolicy.check(
-                actors.stream().map(RegisteredActor::actor).toList());
+    private static ParticipantKindsPolicy.Verdict verdict(List<RegisteredParticipant> actors) {
+        return ParticipantKindsPolicy.check(
+                actors.stream().map(RegisteredParticipant::actor).toList());
     }
 }

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.finance.ledger.LedgerEntry;
 import org.hito.finance.ledger.Movement;
-import org.hito.organisation.register.Plain;
+import org.hito.organisation.register.NormalisedNumbers;
 import org.jspecify.annotations.Nullable;
 
 /** What a row of the file and an entry of the ledger have in common. A text is empty if it is not given. */
@@ -40,7 +40,7 @@ public record EntryValues(
             .thenComparing(EntryValues::budgetLine);
 
     public EntryValues {
-        amount = Plain.number(amount);
+        amount = NormalisedNumbers.number(amount);
     }
 
     static EntryValues of(LedgerEntry it) {

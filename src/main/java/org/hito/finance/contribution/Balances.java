@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.UUID;
 import org.hito.finance.ledger.LedgerEntries;
 import org.hito.finance.ledger.SharedExpenses;
-import org.hito.organisation.register.Plain;
+import org.hito.organisation.register.NormalisedNumbers;
 import org.hito.platform.ReadOnce;
 import org.springframework.stereotype.Component;
 
@@ -23,8 +23,8 @@ public class Balances {
     public record Sheet(Map<UUID, BigDecimal> shares) {
 
         public Balance of(Contribution it) {
-            BigDecimal shared = Plain.number(shares.getOrDefault(it.id(), BigDecimal.ZERO));
-            return new Balance(shared, Plain.number(it.unspent().subtract(shared)));
+            BigDecimal shared = NormalisedNumbers.number(shares.getOrDefault(it.id(), BigDecimal.ZERO));
+            return new Balance(shared, NormalisedNumbers.number(it.unspent().subtract(shared)));
         }
     }
 

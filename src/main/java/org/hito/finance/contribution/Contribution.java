@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.finance.ledger.Spendings;
 import org.hito.organisation.register.ActorKind;
-import org.hito.organisation.register.Plain;
+import org.hito.organisation.register.NormalisedNumbers;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.jspecify.annotations.Nullable;
@@ -60,10 +60,10 @@ public record Contribution(
     public static final String TYPE = "contribution";
 
     public Contribution {
-        amount = Plain.number(amount);
-        received = Plain.number(received);
-        spent = Plain.number(spent);
-        writtenOff = Plain.number(writtenOff);
+        amount = NormalisedNumbers.number(amount);
+        received = NormalisedNumbers.number(received);
+        spent = NormalisedNumbers.number(spent);
+        writtenOff = NormalisedNumbers.number(writtenOff);
     }
 
     public boolean cash() {
@@ -72,12 +72,12 @@ public record Contribution(
 
     /** What counts as pledged: without write-offs and what an ended project never got, but with any excess that was received. */
     public BigDecimal pledged() {
-        return project != null && ended ? received : Plain.number(received.add(unreceived()));
+        return project != null && ended ? received : NormalisedNumbers.number(received.add(unreceived()));
     }
 
     /** The part that was neither received nor written off, whether or not it is still expected. */
     public BigDecimal unreceived() {
-        return Plain.number(amount.subtract(writtenOff).subtract(received).max(BigDecimal.ZERO));
+        return NormalisedNumbers.number(amount.subtract(writtenOff).subtract(received).max(BigDecimal.ZERO));
     }
 
     /** The part that is still expected. */

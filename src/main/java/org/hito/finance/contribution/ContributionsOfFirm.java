@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.annulment.Annulments;
-import org.hito.organisation.register.AboutOrganisation;
+import org.hito.organisation.register.OrganisationProfileSource;
 import org.hito.organisation.register.ContributionHistory;
 import org.hito.organisation.register.Organisation;
 import org.hito.platform.PageLimit;
@@ -19,7 +19,7 @@ import org.springframework.stereotype.Component;
 /** Lists contributions on an organisation's page, for the team and for the organisation itself. */
 @Component
 @Order(1)
-class ContributionsOfFirm implements AboutOrganisation, ContributionHistory {
+class ContributionsOfFirm implements OrganisationProfileSource, ContributionHistory {
 
     private final ContributionTable contributions;
     private final ContributionStatusLabels words;

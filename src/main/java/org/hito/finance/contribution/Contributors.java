@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import org.hito.form.FieldError;
-import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.Organisations;
 import org.hito.platform.TaxId;
 import org.hito.workflow.task.Answers;
@@ -14,10 +14,10 @@ import org.springframework.stereotype.Component;
 @Component
 class Contributors {
 
-    private final ActorRegister register;
+    private final ParticipantRegister register;
     private final Organisations organisations;
 
-    Contributors(ActorRegister register, Organisations organisations) {
+    Contributors(ParticipantRegister register, Organisations organisations) {
         this.register = register;
         this.organisations = organisations;
     }

@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.finance.ledger.LedgerEntry;
 import org.hito.finance.period.MoneyChanges;
-import org.hito.organisation.register.Plain;
+import org.hito.organisation.register.NormalisedNumbers;
 import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.TaskForms;
@@ -61,7 +61,7 @@ class EntryForm {
 
     private static String plain(JsonNode value) {
         if (value.isNumber()) {
-            return Plain.number(value.decimalValue()).toPlainString();
+            return NormalisedNumbers.number(value.decimalValue()).toPlainString();
         }
         return value.isArray() && !value.isEmpty()
                 ? value.toString()

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.organisation.register.ActorKind;
-import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.Commitment;
 import org.hito.organisation.register.CommitmentKind;
 import org.hito.platform.CommunityCalendar;
@@ -30,14 +30,14 @@ public class PhaseContributions {
     private static final String OF_PHASE_THREE = "secure-resources";
     private static final String PESOS = "COP";
 
-    private final ActorRegister register;
+    private final ParticipantRegister register;
     private final Contributions contributions;
     private final ContributionTable table;
     private final ResourcePlans plans;
     private final CommunityCalendar calendar;
 
     PhaseContributions(
-            ActorRegister register,
+            ParticipantRegister register,
             Contributions contributions,
             ContributionTable table,
             ResourcePlans plans,
@@ -97,7 +97,7 @@ public class PhaseContributions {
         List<Commitment> money = commitments.stream()
                 .filter(it -> it.kind() == CommitmentKind.MONEY && it.amount() != null)
                 .toList();
-        Map<String, ActorRegister.Part> actors =
+        Map<String, ParticipantRegister.Part> actors =
                 register.parts(initiative, money.stream().map(Commitment::actor).toList());
         Set<UUID> known = table.enteredInForm(initiative, null, OF_PHASE_THREE).stream()
                 .map(Contribution::organisation)
@@ -122,7 +122,7 @@ public class PhaseContributions {
     /** Records the resources of phase III without a resource plan. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void recordResources(UUID initiative, Collection<SecuredResource> told) {
-        Map<String, ActorRegister.Part> actors =
+        Map<String, ParticipantRegister.Part> actors =
                 register.parts(initiative, told.stream().map(SecuredResource::contributor).toList());
         List<PledgeTerms> promises = told.stream()
                 .map(it -> it.by(organisation(actors.get(it.contributor())), calendar.today()))
@@ -134,7 +134,7 @@ public class PhaseContributions {
                 .forEach(contributions::drop);
     }
 
-    private static PledgeTerms promise(Commitment it, ActorRegister.@Nullable Part actor) {
+    private static PledgeTerms promise(Commitment it, ParticipantRegister.@Nullable Part actor) {
         ActorKind kind = actor == null ? null : actor.kind();
         return PledgeTerms.cash(
                 organisation(actor),
@@ -145,7 +145,7 @@ public class PhaseContributions {
                 it.description());
     }
 
-    private static UUID organisation(ActorRegister.@Nullable Part actor) {
+    private static UUID organisation(ParticipantRegister.@Nullable Part actor) {
         return Objects.requireNonNull(actor).organisation();
     }
 }

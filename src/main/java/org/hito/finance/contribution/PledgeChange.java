@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
-import org.hito.organisation.register.Plain;
+import org.hito.organisation.register.NormalisedNumbers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,7 +40,7 @@ public record PledgeChange(
     }
 
     public PledgeChange {
-        writtenOff = Plain.number(writtenOff);
-        amountBefore = Plain.number(amountBefore);
+        writtenOff = NormalisedNumbers.number(writtenOff);
+        amountBefore = NormalisedNumbers.number(amountBefore);
     }
 }

@@ -12,7 +12,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.organisation.register.Plain;
+import org.hito.organisation.register.NormalisedNumbers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,7 +46,7 @@ public record PledgeTerms(
         @Nullable LocalDate pledgedOn) {
 
     public PledgeTerms {
-        amount = Plain.number(amount);
+        amount = NormalisedNumbers.number(amount);
         evidence = List.copyOf(evidence);
     }
 

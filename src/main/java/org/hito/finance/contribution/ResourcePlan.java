@@ -1,7 +1,7 @@
 package org.hito.finance.contribution;
 
 import java.math.BigDecimal;
-import org.hito.organisation.register.Plain;
+import org.hito.organisation.register.NormalisedNumbers;
 
 /**
  * The budget that the director requested in phase III.
@@ -11,12 +11,12 @@ import org.hito.organisation.register.Plain;
 public record ResourcePlan(BigDecimal yearlyBudget, String currency, BigDecimal years) {
 
     public ResourcePlan {
-        yearlyBudget = Plain.number(yearlyBudget);
-        years = Plain.number(years);
+        yearlyBudget = NormalisedNumbers.number(yearlyBudget);
+        years = NormalisedNumbers.number(years);
     }
 
     /** Returns the total for all years. */
     public BigDecimal needed() {
-        return Plain.number(yearlyBudget.multiply(years));
+        return NormalisedNumbers.number(yearlyBudget.multiply(years));
     }
 }

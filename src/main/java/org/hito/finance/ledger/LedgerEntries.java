@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.TeamAccess;
-import org.hito.organisation.register.Plain;
+import org.hito.organisation.register.NormalisedNumbers;
 import org.hito.platform.Cursor;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
@@ -32,8 +32,8 @@ public class LedgerEntries {
     public record LedgerTotal(String currency, boolean ofProjects, BigDecimal received, BigDecimal spent) {
 
         public LedgerTotal {
-            received = Plain.number(received);
-            spent = Plain.number(spent);
+            received = NormalisedNumbers.number(received);
+            spent = NormalisedNumbers.number(spent);
         }
     }
 

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
-import org.hito.organisation.register.Plain;
+import org.hito.organisation.register.NormalisedNumbers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,7 +47,7 @@ public record LedgerEntry(
     public static final String TYPE = "movement";
 
     public LedgerEntry {
-        amount = Plain.number(amount);
+        amount = NormalisedNumbers.number(amount);
     }
 
     public boolean receipt() {

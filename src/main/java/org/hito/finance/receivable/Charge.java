@@ -3,7 +3,7 @@ package org.hito.finance.receivable;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.UUID;
-import org.hito.organisation.register.Plain;
+import org.hito.organisation.register.NormalisedNumbers;
 
 /**
  * The amount that a firm owes for a delivered service.
@@ -29,13 +29,13 @@ public record Charge(
         ChargeStatus status) {
 
     public Charge {
-        amount = Plain.number(amount);
-        paid = Plain.number(paid);
+        amount = NormalisedNumbers.number(amount);
+        paid = NormalisedNumbers.number(paid);
     }
 
     /** Returns the unpaid amount, even if it was written off. */
     public BigDecimal left() {
-        return Plain.number(amount.subtract(paid));
+        return NormalisedNumbers.number(amount.subtract(paid));
     }
 
     public boolean settled() {

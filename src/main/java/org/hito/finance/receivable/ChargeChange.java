@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.UUID;
-import org.hito.organisation.register.Plain;
+import org.hito.organisation.register.NormalisedNumbers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +34,6 @@ public record ChargeChange(
     }
 
     public ChargeChange {
-        amountBefore = Plain.number(amountBefore);
+        amountBefore = NormalisedNumbers.number(amountBefore);
     }
 }

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.ClosureOutcomes;
 import org.hito.initiative.TeamAccess;
-import org.hito.organisation.register.AboutOrganisation;
+import org.hito.organisation.register.OrganisationProfileSource;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.TimelineKind;
 import org.hito.platform.web.Amounts;
@@ -24,7 +24,7 @@ import org.springframework.stereotype.Component;
 /** Shows on a firm's page what it has paid and what it owes for services. */
 @Component
 @Order(3)
-class ChargesOfFirm implements AboutOrganisation {
+class ChargesOfFirm implements OrganisationProfileSource {
 
     private final ChargeTable table;
     private final ClosureOutcomes settled;
@@ -71,7 +71,7 @@ class ChargesOfFirm implements AboutOrganisation {
 
     @Override
     public List<String> summary(Section section) {
-        return section.figures().isEmpty() ? List.of(text("glance.no-debt")) : AboutOrganisation.super.summary(section);
+        return section.figures().isEmpty() ? List.of(text("glance.no-debt")) : OrganisationProfileSource.super.summary(section);
     }
 
     private Optional<Section> section(List<Charge> all, String title, Function<Charge, Line> line) {

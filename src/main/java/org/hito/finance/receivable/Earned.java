@@ -1,7 +1,7 @@
 package org.hito.finance.receivable;
 
 import java.math.BigDecimal;
-import org.hito.organisation.register.Plain;
+import org.hito.organisation.register.NormalisedNumbers;
 
 /**
  * An initiative's income from paid services, in one currency. It counts in no total of contributions.
@@ -13,13 +13,13 @@ import org.hito.organisation.register.Plain;
 public record Earned(String currency, BigDecimal charged, BigDecimal paid, BigDecimal overdue) {
 
     public Earned {
-        charged = Plain.number(charged);
-        paid = Plain.number(paid);
-        overdue = Plain.number(overdue);
+        charged = NormalisedNumbers.number(charged);
+        paid = NormalisedNumbers.number(paid);
+        overdue = NormalisedNumbers.number(overdue);
     }
 
     /** What is still to be paid, overdue or not. */
     public BigDecimal due() {
-        return Plain.number(charged.subtract(paid));
+        return NormalisedNumbers.number(charged.subtract(paid));
     }
 }

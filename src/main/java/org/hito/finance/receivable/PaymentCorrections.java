@@ -7,7 +7,7 @@ import org.hito.command.Target;
 import org.hito.finance.period.DirectorMoneyNotifier;
 import org.hito.finance.period.MoneyChanges;
 import org.hito.initiative.TeamAccess;
-import org.hito.organisation.register.Plain;
+import org.hito.organisation.register.NormalisedNumbers;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
@@ -129,7 +129,7 @@ class PaymentCorrections implements Correctable<PaymentCorrections.ChargePayment
         ObjectNode data = JsonNodeFactory.instance
                 .objectNode()
                 .put("day", payment.day().toString())
-                .put("amount", Plain.number(payment.amount()));
+                .put("amount", NormalisedNumbers.number(payment.amount()));
         payment.evidence().forEach(data.putArray("evidence")::add);
         FormPrefill prefill = new FormPrefill(data, Map.of(), it.charge().currency());
         TaskForms.Handed form = forms.getObject().blank("record-payment", prefill, payment.id());

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.hito.organisation.register.Plain;
+import org.hito.organisation.register.NormalisedNumbers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,6 +82,6 @@ record Baseline(
 
     private static BigDecimal amount(Map<Figure.Key, Figure> figures, Figure of) {
         Figure found = figures.get(of.key());
-        return found == null ? BigDecimal.ZERO : Plain.number(found.amount());
+        return found == null ? BigDecimal.ZERO : NormalisedNumbers.number(found.amount());
     }
 }

@@ -17,7 +17,7 @@ import org.hito.finance.allocation.AvailableCashRule.Share;
 import org.hito.finance.contribution.InKind;
 import org.hito.finance.ledger.LedgerEntry;
 import org.hito.finance.ledger.SharedExpenses;
-import org.hito.organisation.register.Plain;
+import org.hito.organisation.register.NormalisedNumbers;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.LinkedMultiValueMap;
 import org.springframework.util.MultiValueMap;
@@ -66,7 +66,7 @@ public final class Ledger {
             Entry expense = Objects.requireNonNull(shared.get(share.expense()));
             linesByContribution.add(
                     share.contribution(),
-                    new Line(LineKind.PROJECT_SHARE, share.day(), Plain.number(share.amount()), expense));
+                    new Line(LineKind.PROJECT_SHARE, share.day(), NormalisedNumbers.number(share.amount()), expense));
         });
     }
 
@@ -91,9 +91,9 @@ public final class Ledger {
         BigDecimal writtenOff = sum(pledge.writeOffs().stream()
                 .filter(it -> scope.reaches(it.day()))
                 .map(WriteOff::amount));
-        BigDecimal pledged = Plain.number(pledge.amount().subtract(writtenOff));
+        BigDecimal pledged = NormalisedNumbers.number(pledge.amount().subtract(writtenOff));
         BigDecimal unreceived =
-                Plain.number(pledged.subtract(sum(toDate, LineKind.RECEIPT)).max(BigDecimal.ZERO));
+                NormalisedNumbers.number(pledged.subtract(sum(toDate, LineKind.RECEIPT)).max(BigDecimal.ZERO));
         boolean lapsed = pledge.endedOn() != null && scope.reaches(pledge.endedOn());
         return Optional.of(new Account(
                 pledge.id(),
@@ -161,6 +161,6 @@ public final class Ledger {
     }
 
     private static BigDecimal sum(Stream<BigDecimal> amounts) {
-        return Plain.number(amounts.reduce(BigDecimal.ZERO, BigDecimal::add));
+        return NormalisedNumbers.number(amounts.reduce(BigDecimal.ZERO, BigDecimal::add));
     }
 }

@@ -12,7 +12,7 @@ import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.organisation.register.Plain;
+import org.hito.organisation.register.NormalisedNumbers;
 import org.hito.platform.PlainName;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
@@ -26,8 +26,8 @@ public record BudgetLineTotal(
         @Nullable String budgetLine, String currency, BigDecimal operations, BigDecimal projects) {
 
     public BudgetLineTotal {
-        operations = Plain.number(operations);
-        projects = Plain.number(projects);
+        operations = NormalisedNumbers.number(operations);
+        projects = NormalisedNumbers.number(projects);
     }
 
     /**

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.ResourcePlan;
-import org.hito.organisation.register.Plain;
+import org.hito.organisation.register.NormalisedNumbers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -113,7 +113,7 @@ public record FundingPeriod(
                                 currency,
                                 need != null && need.currency().equals(currency) ? Coverage.of(need, own) : null,
                                 own,
-                                Plain.number(overdue.getOrDefault(currency, BigDecimal.ZERO)),
+                                NormalisedNumbers.number(overdue.getOrDefault(currency, BigDecimal.ZERO)),
                                 projects.getOrDefault(currency, Sum.ZERO));
                     })
                     .toList();

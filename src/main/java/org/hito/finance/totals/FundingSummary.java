@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.ResourcePlan;
-import org.hito.organisation.register.Plain;
+import org.hito.organisation.register.NormalisedNumbers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +34,7 @@ public record FundingSummary(List<CurrencyTotals> totals, List<Contribution> ove
                         currency,
                         plan != null && plan.currency().equals(currency) ? Coverage.of(plan, all) : null,
                         Sum.of(operating(all, currency)),
-                        Plain.number(operating(overdue, currency).stream()
+                        NormalisedNumbers.number(operating(overdue, currency).stream()
                                 .map(Contribution::outstanding)
                                 .reduce(BigDecimal.ZERO, BigDecimal::add)),
                         Sum.of(forProjects(all, currency))))

@@ -3,7 +3,7 @@ package org.hito.finance.totals;
 import java.math.BigDecimal;
 import java.util.Collection;
 import org.hito.finance.contribution.Contribution;
-import org.hito.organisation.register.Plain;
+import org.hito.organisation.register.NormalisedNumbers;
 
 /** The totals of contributions in one currency. {@link Contribution#pledged} defines what counts as promised. */
 public record Sum(BigDecimal promised, BigDecimal received, BigDecimal spent) {
@@ -11,9 +11,9 @@ public record Sum(BigDecimal promised, BigDecimal received, BigDecimal spent) {
     static final Sum ZERO = new Sum(BigDecimal.ZERO, BigDecimal.ZERO, BigDecimal.ZERO);
 
     public Sum {
-        promised = Plain.number(promised);
-        received = Plain.number(received);
-        spent = Plain.number(spent);
+        promised = NormalisedNumbers.number(promised);
+        received = NormalisedNumbers.number(received);
+        spent = NormalisedNumbers.number(spent);
     }
 
     static Sum of(Collection<Contribution> all) {

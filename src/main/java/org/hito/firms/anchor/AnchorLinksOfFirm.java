@@ -7,7 +7,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.organisation.register.AboutOrganisation;
+import org.hito.organisation.register.OrganisationProfileSource;
 import org.hito.organisation.register.Organisation;
 import org.hito.platform.web.Amounts;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +19,7 @@ import org.springframework.stereotype.Component;
 /** Shows on a firm's page its anchor firms, and the firms for which it is an anchor. */
 @Component
 @Order(5)
-class AnchorLinksOfFirm implements AboutOrganisation {
+class AnchorLinksOfFirm implements OrganisationProfileSource {
 
     private final AnchorFirms anchors;
     private final Amounts amounts;
@@ -44,13 +44,13 @@ class AnchorLinksOfFirm implements AboutOrganisation {
 
     private Optional<Section> section(List<AnchorFirm> all, UUID firm, Function<AnchorFirm, @Nullable String> path) {
         List<Line> lines = new ArrayList<>();
-        List<Other> others = new ArrayList<>();
+        List<RelatedOrganisation> others = new ArrayList<>();
         for (AnchorFirm anchor : all) {
             boolean pulls = anchor.firm().id().equals(firm);
             for (AnchorFirm.LinkedFirm it : anchor.pulls()) {
                 if (pulls || it.firm().id().equals(firm)) {
                     var other = pulls ? it.firm() : anchor.firm();
-                    others.add(new Other(other.id(), other.name()));
+                    others.add(new RelatedOrganisation(other.id(), other.name()));
                     lines.add(new Line(
                             text(pulls ? "anchor.pulls" : "anchor.pulled-by", other.name()),
                             note(it),

@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.ChainLink;
 import org.springframework.stereotype.Component;
 
@@ -12,9 +12,9 @@ import org.springframework.stereotype.Component;
 @Component
 public class AnchorMapBuilder {
 
-    private final ActorRegister register;
+    private final ParticipantRegister register;
 
-    AnchorMapBuilder(ActorRegister register) {
+    AnchorMapBuilder(ParticipantRegister register) {
         this.register = register;
     }
 

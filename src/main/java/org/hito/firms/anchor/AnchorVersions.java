@@ -17,11 +17,11 @@ import org.hito.firms.need.Need;
 import org.hito.form.FieldError;
 import org.hito.form.FormOption;
 import org.hito.organisation.enrolment.Participation;
-import org.hito.organisation.register.ActorFacts;
+import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.ActorKind;
-import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.Organisations;
-import org.hito.organisation.register.RegisteredActor;
+import org.hito.organisation.register.RegisteredParticipant;
 import org.hito.platform.CurrentActor;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.FormInput;
@@ -38,7 +38,7 @@ class AnchorVersions {
 
     private final AnchorTable table;
     private final AnchorFirms anchors;
-    private final ActorRegister register;
+    private final ParticipantRegister register;
     private final Participation participation;
     private final Organisations organisations;
     private final AuditLog auditLog;
@@ -48,7 +48,7 @@ class AnchorVersions {
     AnchorVersions(
             AnchorTable table,
             AnchorFirms anchors,
-            ActorRegister register,
+            ParticipantRegister register,
             Participation participation,
             Organisations organisations,
             AuditLog auditLog,
@@ -64,7 +64,7 @@ class AnchorVersions {
         this.clock = clock;
     }
 
-    static List<FormOption> options(List<RegisteredActor> firms) {
+    static List<FormOption> options(List<RegisteredParticipant> firms) {
         return firms.stream()
                 .map(it ->
                         new FormOption(it.organisation().toString(), it.actor().name()))
@@ -118,8 +118,8 @@ class AnchorVersions {
     }
 
     /** Marks the firm as an anchor in the register. */
-    private static ActorFacts anchor(String name) {
-        return new ActorFacts(name, ActorKind.FIRM, null, null, true, null, null, null, null);
+    private static OrganisationFacts anchor(String name) {
+        return new OrganisationFacts(name, ActorKind.FIRM, null, null, true, null, null, null, null);
     }
 
     private static String event(@Nullable AnchorFirm before, AnchorFirm now) {

@@ -11,7 +11,7 @@ import org.hito.command.Redirect;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.TeamAccess;
 import org.hito.organisation.enrolment.Participation;
-import org.hito.organisation.register.RegisteredActor;
+import org.hito.organisation.register.RegisteredParticipant;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.workflow.task.CommandForm;
@@ -57,8 +57,8 @@ public class NameAnchor implements FormCommand<Initiative, AnchorFirm> {
     public FormPrefill prefill(Initiative initiative) {
         Set<UUID> known =
                 anchors.of(initiative.id()).stream().map(it -> it.firm().id()).collect(Collectors.toSet());
-        List<RegisteredActor> firms = participation.firms(initiative.id());
-        List<RegisteredActor> free = firms.stream()
+        List<RegisteredParticipant> firms = participation.firms(initiative.id());
+        List<RegisteredParticipant> free = firms.stream()
                 .filter(it -> !known.contains(it.organisation()))
                 .sorted(Comparator.comparing(it -> !it.actor().anchor()))
                 .toList();
@@ -66,7 +66,7 @@ public class NameAnchor implements FormCommand<Initiative, AnchorFirm> {
             throw new StateMoved("problem.no-firm-to-anchor");
         }
         UUID first = free.get(0).organisation();
-        List<RegisteredActor> pulled = firms.stream()
+        List<RegisteredParticipant> pulled = firms.stream()
                 .sorted(Comparator.comparing(it -> it.organisation().equals(first)))
                 .toList();
         return new FormPrefill(

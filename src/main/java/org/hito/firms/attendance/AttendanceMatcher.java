@@ -18,7 +18,7 @@ import org.hito.firms.event.Guest;
 import org.hito.organisation.enrolment.ListEnrolment;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.Organisation;
-import org.hito.organisation.register.RegisterBatch;
+import org.hito.organisation.register.OrganisationBatches;
 import org.hito.organisation.sheet.Column;
 import org.hito.organisation.sheet.OrganisationColumns;
 import org.hito.organisation.sheet.TaxIdCells;
@@ -48,14 +48,14 @@ public class AttendanceMatcher {
     private record Row(int line, String name, @Nullable TaxId taxId) {}
 
     private final OrganisationColumns columns;
-    private final RegisterBatch register;
+    private final OrganisationBatches register;
     private final ListEnrolment enrolment;
     private final FirmEvents firmEvents;
     private final MessageSource texts;
 
     AttendanceMatcher(
             OrganisationColumns columns,
-            RegisterBatch register,
+            OrganisationBatches register,
             ListEnrolment enrolment,
             FirmEvents firmEvents,
             MessageSource texts) {

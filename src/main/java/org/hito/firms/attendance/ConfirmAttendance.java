@@ -18,7 +18,7 @@ import org.hito.firms.event.ImportedGuests;
 import org.hito.organisation.enrolment.ListEnrolment;
 import org.hito.organisation.correction.ImportedOrganisations;
 import org.hito.organisation.register.Organisation;
-import org.hito.organisation.register.RegisterBatch;
+import org.hito.organisation.register.OrganisationBatches;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
@@ -44,7 +44,7 @@ public class ConfirmAttendance implements ButtonCommand<Upload, ConfirmAttendanc
     private final AttendanceMatcher matcher;
     private final FirmEvents firmEvents;
     private final UploadStore uploads;
-    private final RegisterBatch register;
+    private final OrganisationBatches register;
     private final ImportedOrganisations organisations;
     private final ListEnrolment enrolment;
     private final ImportedGuests guests;
@@ -55,7 +55,7 @@ public class ConfirmAttendance implements ButtonCommand<Upload, ConfirmAttendanc
             AttendanceMatcher matcher,
             FirmEvents firmEvents,
             UploadStore uploads,
-            RegisterBatch register,
+            OrganisationBatches register,
             ImportedOrganisations organisations,
             ListEnrolment enrolment,
             ImportedGuests guests,

@@ -11,8 +11,8 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamAccess;
 import org.hito.organisation.register.CommitmentKind;
-import org.hito.organisation.register.MadeCommitments;
-import org.hito.organisation.register.MadeCommitments.Made;
+import org.hito.organisation.register.ParticipantCommitments;
+import org.hito.organisation.register.ParticipantCommitments.StoredCommitment;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.NotFound;
 import org.hito.platform.past.Past;
@@ -28,7 +28,7 @@ public class Commitments implements SubjectLoader<CommitmentWithResult> {
 
     static final String UNKNOWN = "problem.commitment-not-found";
 
-    private final MadeCommitments made;
+    private final ParticipantCommitments made;
     private final CommitmentTable table;
     private final Initiatives initiatives;
     private final InitiativeAccess access;
@@ -37,7 +37,7 @@ public class Commitments implements SubjectLoader<CommitmentWithResult> {
     private final Past past;
 
     Commitments(
-            MadeCommitments made,
+            ParticipantCommitments made,
             CommitmentTable table,
             Initiatives initiatives,
             InitiativeAccess access,
@@ -78,7 +78,7 @@ public class Commitments implements SubjectLoader<CommitmentWithResult> {
     }
 
     private CommitmentWithResult known(UUID id) {
-        Made found = made.find(id).orElseThrow(() -> new NotFound(UNKNOWN));
+        StoredCommitment found = made.find(id).orElseThrow(() -> new NotFound(UNKNOWN));
         team.mustSee(found.initiative(), UNKNOWN);
         if (!isReadable(found)) {
             throw new NotFound(UNKNOWN);
@@ -92,13 +92,13 @@ public class Commitments implements SubjectLoader<CommitmentWithResult> {
                 table.commitmentsOfCheck(ask).stream().map(it -> made.find(it).orElseThrow()).toList());
     }
 
-    private boolean isReadable(Made it) {
+    private boolean isReadable(StoredCommitment it) {
         return it.commitment().kind() != CommitmentKind.MONEY
                 || team.readsConfidential(initiatives.get(it.initiative()));
     }
 
-    private List<CommitmentWithResult> withResults(List<Made> found) {
-        Map<UUID, Result> results = table.results(found.stream().map(Made::id).toList());
+    private List<CommitmentWithResult> withResults(List<StoredCommitment> found) {
+        Map<UUID, Result> results = table.results(found.stream().map(StoredCommitment::id).toList());
         return found.stream()
                 .map(it -> new CommitmentWithResult(
                         it.id(),
@@ -110,7 +110,7 @@ public class Commitments implements SubjectLoader<CommitmentWithResult> {
                 .toList();
     }
 
-    private CommitmentStatus status(Made it, @Nullable Result result) {
+    private CommitmentStatus status(StoredCommitment it, @Nullable Result result) {
         if (result != null) {
             return result.kept().standing;
         }

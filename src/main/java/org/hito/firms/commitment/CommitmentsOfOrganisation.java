@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.firms.commitment.CommitmentWithResult.Result;
 import org.hito.initiative.Initiatives;
-import org.hito.organisation.register.AboutOrganisation;
+import org.hito.organisation.register.OrganisationProfileSource;
 import org.hito.organisation.register.Organisation;
 import org.hito.platform.web.Amounts;
 import org.hito.platform.web.Moments;
@@ -21,7 +21,7 @@ import org.springframework.stereotype.Component;
 /** Shows an organisation's commitments and their results on its page. */
 @Component
 @Order(2)
-class CommitmentsOfOrganisation implements AboutOrganisation {
+class CommitmentsOfOrganisation implements OrganisationProfileSource {
 
     private final Commitments commitments;
     private final Initiatives initiatives;

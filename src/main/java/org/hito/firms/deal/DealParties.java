@@ -10,7 +10,7 @@ import org.hito.firms.need.Need;
 import org.hito.form.FieldError;
 import org.hito.form.FormOption;
 import org.hito.initiative.TeamAccess;
-import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.Organisations;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
@@ -21,11 +21,11 @@ import org.springframework.stereotype.Component;
 class DealParties {
 
     private final FirmEvents firmEvents;
-    private final ActorRegister register;
+    private final ParticipantRegister register;
     private final Organisations organisations;
     private final TeamAccess team;
 
-    DealParties(FirmEvents firmEvents, ActorRegister register, Organisations organisations, TeamAccess team) {
+    DealParties(FirmEvents firmEvents, ParticipantRegister register, Organisations organisations, TeamAccess team) {
         this.firmEvents = firmEvents;
         this.register = register;
         this.organisations = organisations;
@@ -64,7 +64,7 @@ class DealParties {
 
     /** A party that is not in the register is stored by name only, because buyers can be anyone. */
     Counterparty party(UUID initiative, String name) {
-        UUID known = register.meant(initiative, name).orElse(null);
+        UUID known = register.resolve(initiative, name).orElse(null);
         return new Counterparty(known, known == null ? name.strip() : organisations.name(known));
     }
 }

@@ -15,7 +15,7 @@ import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
 import org.hito.audit.record.AuditedRows;
 import org.hito.initiative.TeamAccess;
-import org.hito.organisation.register.LivingOrganisation;
+import org.hito.organisation.register.SurvivingOrganisationSql;
 import org.hito.register.Registers;
 import org.hito.register.RowCorrections;
 import org.jspecify.annotations.Nullable;
@@ -99,8 +99,8 @@ class DealRecords implements RecordDeclaration {
     }
 
     private static LiveTable liveTable() {
-        String from = WITH_ENCOUNTER + LivingOrganisation.join("s", "it.seller") + "LEFT "
-                + LivingOrganisation.join("b", "it.buyer");
+        String from = WITH_ENCOUNTER + SurvivingOrganisationSql.join("s", "it.seller") + "LEFT "
+                + SurvivingOrganisationSql.join("b", "it.buyer");
         return LiveTable.of("deals", from, PAGE)
                 .initiative(INITIATIVE)
                 .code("channel", "coalesce(it.channel, 'EVENT')", "DealChannel")

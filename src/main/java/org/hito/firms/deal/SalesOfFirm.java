@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.organisation.register.AboutOrganisation;
+import org.hito.organisation.register.OrganisationProfileSource;
 import org.hito.organisation.register.Organisation;
 import org.hito.platform.web.Amounts;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +20,7 @@ import org.springframework.stereotype.Component;
 /** Shows a firm's sales on its page. */
 @Component
 @Order(2)
-class SalesOfFirm implements AboutOrganisation {
+class SalesOfFirm implements OrganisationProfileSource {
 
     private final Deals deals;
     private final Amounts amounts;
@@ -60,7 +60,7 @@ class SalesOfFirm implements AboutOrganisation {
                 sold.stream()
                         .map(Deal::buyer)
                         .filter(Objects::nonNull)
-                        .map(it -> new Other(it.id(), it.name()))
+                        .map(it -> new RelatedOrganisation(it.id(), it.name()))
                         .toList()));
     }
 

@@ -14,9 +14,9 @@ import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.Target;
 import org.hito.initiative.TeamAccess;
-import org.hito.organisation.register.ActorFacts;
+import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.ActorKind;
-import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.Organisations;
 import org.hito.platform.Ids;
 import org.hito.platform.NotFound;
@@ -55,7 +55,7 @@ public class CheckInGuests implements InputCommand<FirmEvent, CheckInRequest, Ch
 
     private final FirmEvents firmEvents;
     private final GuestTable guests;
-    private final ActorRegister register;
+    private final ParticipantRegister register;
     private final Organisations organisations;
     private final TeamAccess team;
     private final FirmEventAuditWriter auditLog;
@@ -64,7 +64,7 @@ public class CheckInGuests implements InputCommand<FirmEvent, CheckInRequest, Ch
     CheckInGuests(
             FirmEvents firmEvents,
             GuestTable guests,
-            ActorRegister register,
+            ParticipantRegister register,
             Organisations organisations,
             TeamAccess team,
             FirmEventAuditWriter auditLog,
@@ -145,7 +145,7 @@ public class CheckInGuests implements InputCommand<FirmEvent, CheckInRequest, Ch
             return firm;
         }
         String name = String.valueOf(mark.name()).strip();
-        UUID meant = register.meant(it.initiative(), name).orElse(null);
+        UUID meant = register.resolve(it.initiative(), name).orElse(null);
         boolean there = register.of(it.initiative()).stream()
                 .anyMatch(actor -> actor.organisation().equals(meant));
         UUID firm = meant != null && there ? meant : registered(it, name);
@@ -155,7 +155,7 @@ public class CheckInGuests implements InputCommand<FirmEvent, CheckInRequest, Ch
 
     /** Adds an unknown firm to the initiative's register. The eligibility rules decide whether it takes part. */
     private UUID registered(FirmEvent it, String name) {
-        register.tell(it.initiative(), List.of(ActorFacts.named(name, ActorKind.FIRM)));
-        return register.meant(it.initiative(), name).orElseThrow();
+        register.register(it.initiative(), List.of(OrganisationFacts.named(name, ActorKind.FIRM)));
+        return register.resolve(it.initiative(), name).orElseThrow();
     }
 }

@@ -1,7 +1,7 @@
 package org.hito.firms.event;
 
 import java.util.List;
-import org.hito.organisation.register.AboutOrganisation;
+import org.hito.organisation.register.OrganisationProfileSource;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.TimelineEntry;
 import org.hito.organisation.register.TimelineKind;
@@ -11,7 +11,7 @@ import org.springframework.stereotype.Component;
 
 /** Puts events on a firm's timeline, for the team and auditors. */
 @Component
-class FirmEventsOfFirm implements AboutOrganisation {
+class FirmEventsOfFirm implements OrganisationProfileSource {
 
     private final GuestTable guests;
     private final FirmEvents firmEvents;

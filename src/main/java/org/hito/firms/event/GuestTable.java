@@ -8,7 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.organisation.register.LivingOrganisation;
+import org.hito.organisation.register.SurvivingOrganisationSql;
 import org.hito.platform.ReadOnce;
 import org.hito.platform.Rows;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +26,7 @@ class GuestTable {
             SELECT DISTINCT ON (g.encounter, f.id) g.*, f.id AS firm_id, f.name AS firm_name
             FROM encounter_guest g
             """
-                    + LivingOrganisation.join("f", "g.firm");
+                    + SurvivingOrganisationSql.join("f", "g.firm");
     private static final String ORDER =
             " ORDER BY g.encounter, f.id, g.came DESC NULLS LAST, g.answered_at DESC NULLS LAST";
 

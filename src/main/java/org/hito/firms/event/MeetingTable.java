@@ -5,7 +5,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.hito.firms.need.Need;
-import org.hito.organisation.register.LivingOrganisation;
+import org.hito.organisation.register.SurvivingOrganisationSql;
 import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -31,7 +31,7 @@ class MeetingTable {
                         SELECT a.id AS one_id, a.name AS one_name, b.id AS other_id, b.name AS other_name, m.why
                         FROM encounter_meeting m
                         """
-                                + LivingOrganisation.join("a", "m.one") + LivingOrganisation.join("b", "m.other")
+                                + SurvivingOrganisationSql.join("a", "m.one") + SurvivingOrganisationSql.join("b", "m.other")
                                 + "WHERE m.encounter = ? AND a.id <> b.id ORDER BY m.position")
                 .param(encounter)
                 .query(ROW)

@@ -12,7 +12,7 @@ import org.hito.firms.event.MeetingPolicy.Proposal;
 import org.hito.firms.need.Need;
 import org.hito.firms.need.NeedStatus;
 import org.hito.firms.need.Needs;
-import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.ChainLink;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -26,12 +26,12 @@ class ProposedMeetings {
     private static final int LONGEST = 140;
 
     private final GuestTable guests;
-    private final ActorRegister register;
+    private final ParticipantRegister register;
     private final Needs needs;
     private final ClusterMapLinks map;
     private final MessageSource messages;
 
-    ProposedMeetings(GuestTable guests, ActorRegister register, Needs needs, ClusterMapLinks map, MessageSource messages) {
+    ProposedMeetings(GuestTable guests, ParticipantRegister register, Needs needs, ClusterMapLinks map, MessageSource messages) {
         this.guests = guests;
         this.register = register;
         this.needs = needs;

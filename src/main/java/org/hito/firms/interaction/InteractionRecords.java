@@ -11,8 +11,8 @@ import org.hito.audit.record.Searchable;
 import org.hito.form.FieldError;
 import org.hito.form.FormOption;
 import org.hito.initiative.TeamAccess;
-import org.hito.organisation.register.ActorRegister;
-import org.hito.organisation.register.RegisteredActor;
+import org.hito.organisation.register.ParticipantRegister;
+import org.hito.organisation.register.RegisteredParticipant;
 import org.hito.register.Register;
 import org.hito.register.Registers;
 import org.hito.workflow.task.Answers;
@@ -49,7 +49,7 @@ class InteractionRecords implements RecordDeclaration {
 
     /** {@link RecordInteraction} adds the records. */
     @Bean
-    static Register<Interaction> interactionRegister(Registers registers, TeamAccess team, ActorRegister participants) {
+    static Register<Interaction> interactionRegister(Registers registers, TeamAccess team, ParticipantRegister participants) {
         return registers
                 .of(TYPE, Interaction.class)
                 .selecting("(SELECT name FROM organisation_view WHERE id = it.organisation) AS firm")
@@ -66,7 +66,7 @@ class InteractionRecords implements RecordDeclaration {
     }
 
     /** A team also visits institutions, and firms that it has not admitted yet. */
-    private static FormPrefill options(List<RegisteredActor> participants) {
+    private static FormPrefill options(List<RegisteredParticipant> participants) {
         List<FormOption> firms = participants.stream()
                 .map(it ->
                         new FormOption(it.organisation().toString(), it.actor().name()))

@@ -5,7 +5,7 @@ import java.util.List;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.RecordAccess;
-import org.hito.organisation.register.AboutOrganisation;
+import org.hito.organisation.register.OrganisationProfileSource;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.Organisations;
 import org.hito.organisation.register.TimelineEntry;
@@ -20,7 +20,7 @@ import org.springframework.stereotype.Component;
 /** Puts visits and calls on a firm's timeline, and supplies the form that records one there. */
 @Component("interactionsOfFirm")
 @Order(0)
-public class InteractionsOfFirm implements AboutOrganisation {
+public class InteractionsOfFirm implements OrganisationProfileSource {
 
     /** @param initiatives those of the firm in which the current user may record */
     public record QuickForm(List<Initiative> initiatives, List<InteractionKind> kinds, LocalDate today) {}

@@ -4,14 +4,14 @@ import java.util.List;
 import org.hito.firms.leaving.LeavingFirms.LeavingSign;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeAccess.Sight;
-import org.hito.organisation.register.AboutOrganisation;
+import org.hito.organisation.register.OrganisationProfileSource;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.Organisations;
 import org.springframework.stereotype.Component;
 
 /** Shows at the top of a firm's page why it may leave, to users who can act on that. */
 @Component
-class LeavingRiskOfFirm implements AboutOrganisation {
+class LeavingRiskOfFirm implements OrganisationProfileSource {
 
     private final LeavingFirms leaving;
     private final Organisations organisations;

@@ -7,8 +7,8 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.firms.leaving.EngagementSignal.Kind;
 import org.hito.initiative.InitiativeProjects;
-import org.hito.organisation.register.ActorRegister;
-import org.hito.organisation.register.RegisteredActor;
+import org.hito.organisation.register.ParticipantRegister;
+import org.hito.organisation.register.RegisteredParticipant;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.PlainName;
 import org.springframework.stereotype.Component;
@@ -18,10 +18,10 @@ import org.springframework.stereotype.Component;
 class ProjectPartnerSignals implements EngagementSignalSource {
 
     private final InitiativeProjects projects;
-    private final ActorRegister register;
+    private final ParticipantRegister register;
     private final CommunityCalendar calendar;
 
-    ProjectPartnerSignals(InitiativeProjects projects, ActorRegister register, CommunityCalendar calendar) {
+    ProjectPartnerSignals(InitiativeProjects projects, ParticipantRegister register, CommunityCalendar calendar) {
         this.projects = projects;
         this.register = register;
         this.calendar = calendar;
@@ -35,7 +35,7 @@ class ProjectPartnerSignals implements EngagementSignalSource {
         }
         Map<String, UUID> firms = register.of(initiative).stream()
                 .collect(Collectors.toMap(
-                        it -> PlainName.of(it.actor().name()), RegisteredActor::organisation, (one, other) -> one));
+                        it -> PlainName.of(it.actor().name()), RegisteredParticipant::organisation, (one, other) -> one));
         return partners.stream()
                 .flatMap(it -> Optional.ofNullable(firms.get(PlainName.of(it))).stream())
                 .distinct()

@@ -3,7 +3,7 @@ package org.hito.firms.market;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.hito.organisation.register.AboutOrganisation;
+import org.hito.organisation.register.OrganisationProfileSource;
 import org.hito.organisation.register.Organisation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
@@ -14,7 +14,7 @@ import org.springframework.stereotype.Component;
 /** Shows a firm's progress in each foreign market on its page. */
 @Component
 @Order(6)
-class ExportReadinessOfFirm implements AboutOrganisation {
+class ExportReadinessOfFirm implements OrganisationProfileSource {
 
     private final Markets markets;
     private final MessageSource messages;

@@ -7,7 +7,7 @@ import java.util.Objects;
 import java.util.UUID;
 import org.hito.firms.need.DismissedNeeds.Dismissed;
 import org.hito.initiative.NeedsReported;
-import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.platform.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.event.EventListener;
@@ -28,7 +28,7 @@ public class PhaseNeeds {
 
     private final NeedTable table;
     private final RecordNeed record;
-    private final ActorRegister register;
+    private final ParticipantRegister register;
     private final NeedAuditWriter auditLog;
     private final CommunityCalendar calendar;
     private final DismissedNeeds dismissals;
@@ -36,7 +36,7 @@ public class PhaseNeeds {
     PhaseNeeds(
             NeedTable table,
             RecordNeed record,
-            ActorRegister register,
+            ParticipantRegister register,
             NeedAuditWriter auditLog,
             CommunityCalendar calendar,
             DismissedNeeds dismissals) {
@@ -76,7 +76,7 @@ public class PhaseNeeds {
         List<Dismissed> dismissed = dismissals.of(initiative, form);
         List<Dismissed> unnamed = new ArrayList<>(dismissed);
         for (NeedRow it : told) {
-            UUID firm = register.meant(initiative, it.saidBy()).orElse(null);
+            UUID firm = register.resolve(initiative, it.saidBy()).orElse(null);
             boolean known = before.removeIf(there -> same(there, it, firm));
             List<Dismissed> matching = dismissed.stream()
                     .filter(one -> one.what().equals(it.what().strip())

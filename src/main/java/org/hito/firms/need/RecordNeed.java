@@ -14,7 +14,7 @@ import org.hito.identity.People;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.TeamAccess;
 import org.hito.organisation.register.ActorKind;
-import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.Organisations;
 import org.hito.organisation.register.Standing;
 import org.hito.platform.CommunityCalendar;
@@ -58,7 +58,7 @@ public class RecordNeed implements FormCommand<Initiative, Need> {
     private static final String FIRM = "firm";
 
     private final NeedTable table;
-    private final ActorRegister register;
+    private final ParticipantRegister register;
     private final Organisations organisations;
     private final TeamAccess team;
     private final People people;
@@ -70,7 +70,7 @@ public class RecordNeed implements FormCommand<Initiative, Need> {
 
     RecordNeed(
             NeedTable table,
-            ActorRegister register,
+            ParticipantRegister register,
             Organisations organisations,
             TeamAccess team,
             People people,

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
-import org.hito.organisation.register.AboutOrganisation;
+import org.hito.organisation.register.OrganisationProfileSource;
 import org.hito.organisation.register.Organisation;
 import org.hito.platform.web.Moments;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +16,7 @@ import org.springframework.stereotype.Component;
 /** Shows a firm's current and former networks on its page. */
 @Component
 @Order(4)
-class NetworksOfFirm implements AboutOrganisation {
+class NetworksOfFirm implements OrganisationProfileSource {
 
     private final FirmNetworks networks;
     private final Moments moments;
@@ -59,13 +59,13 @@ class NetworksOfFirm implements AboutOrganisation {
     }
 
     /** Lists the firms that shared an activity with this one, once per activity. */
-    private static List<Other> others(List<FirmNetwork> all, UUID firm) {
+    private static List<RelatedOrganisation> others(List<FirmNetwork> all, UUID firm) {
         return all.stream()
                 .flatMap(it -> it.events().stream())
                 .filter(it -> it.firms().stream().anyMatch(one -> one.id().equals(firm)))
                 .flatMap(it -> it.firms().stream())
                 .filter(it -> !it.id().equals(firm))
-                .map(it -> new Other(it.id(), it.name()))
+                .map(it -> new RelatedOrganisation(it.id(), it.name()))
                 .toList();
     }
 

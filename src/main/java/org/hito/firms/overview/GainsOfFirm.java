@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.hito.firms.need.NeedAnswer;
 import org.hito.firms.need.Need;
 import org.hito.firms.need.Needs;
-import org.hito.organisation.register.AboutOrganisation;
+import org.hito.organisation.register.OrganisationProfileSource;
 import org.hito.organisation.register.Organisation;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.web.Amounts;
@@ -20,7 +20,7 @@ import org.springframework.stereotype.Component;
 /** Shows on a firm's page the income or savings that it reported from the answers to its needs. */
 @Component
 @Order(5)
-class GainsOfFirm implements AboutOrganisation {
+class GainsOfFirm implements OrganisationProfileSource {
 
     private final Needs needs;
     private final Amounts amounts;

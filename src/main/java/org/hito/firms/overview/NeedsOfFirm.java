@@ -10,7 +10,7 @@ import org.hito.firms.need.NeedAnswer;
 import org.hito.firms.need.Need;
 import org.hito.firms.need.NeedStatus;
 import org.hito.firms.need.Needs;
-import org.hito.organisation.register.AboutOrganisation;
+import org.hito.organisation.register.OrganisationProfileSource;
 import org.hito.organisation.register.Organisation;
 import org.hito.platform.web.Amounts;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +22,7 @@ import org.springframework.stereotype.Component;
 /** Shows a firm's needs and their outcomes on its page. */
 @Component
 @Order(1)
-class NeedsOfFirm implements AboutOrganisation {
+class NeedsOfFirm implements OrganisationProfileSource {
 
     private final Needs needs;
     private final Amounts amounts;

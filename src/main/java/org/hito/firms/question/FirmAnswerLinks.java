@@ -131,7 +131,7 @@ public class FirmAnswerLinks {
 
     /** Whether the question's recipient still consents to mail. */
     public boolean contactStillConsents(FirmQuestion it) {
-        return Optional.ofNullable(it.contact()).flatMap(contacts::still).isPresent();
+        return Optional.ofNullable(it.contact()).flatMap(contacts::ifActive).isPresent();
     }
 
     /** Whether the question has not expired. */
@@ -186,7 +186,7 @@ public class FirmAnswerLinks {
     public boolean unsubscribe(String secret) {
         UUID contact = Objects.requireNonNull(open(secret).question().contact());
         currentActor.as(Actor.PROCESS, () -> {
-            contacts.takeBack(contact);
+            contacts.withdrawConsent(contact);
             return contact;
         });
         return table.findBySecret(secret).filter(this::isLinkValid).isPresent();

@@ -16,7 +16,7 @@ import org.hito.initiative.Initiatives;
 import org.hito.organisation.contact.Contact;
 import org.hito.organisation.contact.ContactMail;
 import org.hito.organisation.contact.ReachableContacts;
-import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.platform.NotFound;
 import org.hito.platform.StateMoved;
 import org.hito.platform.web.Moments;
@@ -35,7 +35,7 @@ public class FirmQuestionSender {
     private final FirmQuestionTable table;
     private final ReachableContacts contacts;
     private final ContactMail mail;
-    private final ActorRegister register;
+    private final ParticipantRegister register;
     private final Initiatives initiatives;
     private final FirmCalls calls;
     private final AuditLog auditLog;
@@ -46,7 +46,7 @@ public class FirmQuestionSender {
             FirmQuestionTable table,
             ReachableContacts contacts,
             ContactMail mail,
-            ActorRegister register,
+            ParticipantRegister register,
             Initiatives initiatives,
             FirmCalls calls,
             AuditLog auditLog,
@@ -137,7 +137,7 @@ public class FirmQuestionSender {
     private record Link(@Nullable UUID answer, @Nullable UUID encounter, @Nullable UUID subject) {}
 
     private Optional<Contact> reachable(Need.Firm firm, FirmQuestionKind about) {
-        return mail.leaves() ? contacts.of(firm.id(), about.purpose()) : Optional.empty();
+        return mail.canSend() ? contacts.of(firm.id(), about.purpose()) : Optional.empty();
     }
 
     private FirmQuestion question(

@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.hito.firms.need.Need;
 import org.hito.firms.need.Needs;
 import org.hito.firms.referral.Referral.ReferralOutcome;
-import org.hito.organisation.register.AboutOrganisation;
+import org.hito.organisation.register.OrganisationProfileSource;
 import org.hito.organisation.register.Organisation;
 import org.hito.platform.web.Amounts;
 import org.springframework.context.MessageSource;
@@ -16,7 +16,7 @@ import org.springframework.stereotype.Component;
 /** Shows a firm's referrals on its page, to the team and to the firm itself. */
 @Component
 @Order(6)
-class ReferralsOfFirm implements AboutOrganisation {
+class ReferralsOfFirm implements OrganisationProfileSource {
 
     private final Needs needs;
     private final Referrals referrals;

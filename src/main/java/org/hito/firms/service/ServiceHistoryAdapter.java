@@ -1,7 +1,7 @@
 package org.hito.firms.service;
 
 import java.util.UUID;
-import org.hito.organisation.register.AboutOrganisation.Line;
+import org.hito.organisation.register.OrganisationProfileSource.Line;
 import org.hito.organisation.register.ServiceHistory;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;

@@ -2,7 +2,7 @@ package org.hito.firms.service;
 
 import java.util.List;
 import java.util.Optional;
-import org.hito.organisation.register.AboutOrganisation;
+import org.hito.organisation.register.OrganisationProfileSource;
 import org.hito.organisation.register.Organisation;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -12,7 +12,7 @@ import org.springframework.stereotype.Component;
 /** Shows a firm's own account the services that it received. Other users see them in a paged list on the firm's page. */
 @Component
 @Order(1)
-class ServicesOfFirm implements AboutOrganisation {
+class ServicesOfFirm implements OrganisationProfileSource {
 
     private final DeliveryTable deliveries;
     private final MessageSource messages;

@@ -19,7 +19,7 @@ import org.hito.finance.contribution.RecordContribution;
 import org.hito.finance.contribution.RecordContributionForm;
 import org.hito.finance.contribution.Valuation;
 import org.hito.finance.ledger.Spendings;
-import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.project.register.Projects;
 import org.hito.spreadsheet.mapping.MappedSheet;
 import org.hito.spreadsheet.mapping.Message;
@@ -40,7 +40,7 @@ class MoneyRecorder {
 
     private final FormCommands commands;
     private final Contributions contributions;
-    private final ActorRegister actors;
+    private final ParticipantRegister actors;
     private final Projects projects;
     private final LedgerSheets ledger;
     private final MessageSource texts;
@@ -48,7 +48,7 @@ class MoneyRecorder {
     MoneyRecorder(
             FormCommands commands,
             Contributions contributions,
-            ActorRegister actors,
+            ParticipantRegister actors,
             Projects projects,
             LedgerSheets ledger,
             MessageSource texts) {
@@ -89,7 +89,7 @@ class MoneyRecorder {
                 && stored.day().toString().equals(form.path("pledgedOn").asString())
                 && Objects.toString(stored.project(), RecordContributionForm.NO_PROJECT)
                         .equals(form.path("project").asString())
-                && actors.meant(stored.initiative(), form.path("contributor").asString())
+                && actors.resolve(stored.initiative(), form.path("contributor").asString())
                         .filter(stored.organisation()::equals)
                         .isPresent();
     }

@@ -8,8 +8,8 @@ import org.hito.annulment.batch.ImportItem;
 import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.Contributions;
 import org.hito.finance.ledger.LedgerEntry;
-import org.hito.organisation.register.ActorRegister;
-import org.hito.organisation.register.RegisteredActor;
+import org.hito.organisation.register.ParticipantRegister;
+import org.hito.organisation.register.RegisteredParticipant;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -18,10 +18,10 @@ import org.springframework.stereotype.Component;
 class NewRecords {
 
     private final JdbcClient jdbc;
-    private final ActorRegister actors;
+    private final ParticipantRegister actors;
     private final Contributions contributions;
 
-    NewRecords(JdbcClient jdbc, ActorRegister actors, Contributions contributions) {
+    NewRecords(JdbcClient jdbc, ParticipantRegister actors, Contributions contributions) {
         this.jdbc = jdbc;
         this.actors = actors;
         this.contributions = contributions;
@@ -37,7 +37,7 @@ class NewRecords {
     /** The participants and contributors of the initiative that were not registered before. */
     List<ImportItem> organisationsSince(UUID initiative, Set<UUID> before) {
         return actors.of(initiative).stream()
-                .map(RegisteredActor::organisation)
+                .map(RegisteredParticipant::organisation)
                 .filter(it -> !before.contains(it))
                 .distinct()
                 .map(it -> ImportItem.created(NewOrganisationReversal.TYPE, it))

@@ -10,23 +10,23 @@ import org.hito.council.body.Seat;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
 import org.hito.organisation.contact.ContactsWithAccount;
-import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.Organisations;
-import org.hito.organisation.register.RegisteredActor;
+import org.hito.organisation.register.RegisteredParticipant;
 import org.springframework.stereotype.Component;
 
 /** Finds an initiative's member organisations and who may sign for them: their adviser and their contacts with an account. */
 @Component
 class Members {
 
-    private final ActorRegister register;
+    private final ParticipantRegister register;
     private final Organisations organisations;
     private final ContactsWithAccount contacts;
     private final Bodies bodies;
     private final Initiatives initiatives;
 
     Members(
-            ActorRegister register,
+            ParticipantRegister register,
             Organisations organisations,
             ContactsWithAccount contacts,
             Bodies bodies,
@@ -42,7 +42,7 @@ class Members {
     Map<UUID, String> of(UUID initiative) {
         Map<UUID, String> members = new LinkedHashMap<>();
         register.of(initiative).stream()
-                .filter(RegisteredActor::takesPart)
+                .filter(RegisteredParticipant::takesPart)
                 .forEach(it -> members.putIfAbsent(it.organisation(), it.actor().name()));
         return members;
     }

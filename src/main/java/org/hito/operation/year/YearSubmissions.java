@@ -15,8 +15,8 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
 import org.hito.operation.year.YearDocument.Kind;
 import org.hito.organisation.register.ActorKind;
-import org.hito.organisation.register.ActorRegister;
-import org.hito.organisation.register.RegisteredActor;
+import org.hito.organisation.register.ParticipantRegister;
+import org.hito.organisation.register.RegisteredParticipant;
 import org.hito.platform.CanonicalJson;
 import org.hito.platform.Sha256;
 import org.hito.platform.StateMoved;
@@ -36,7 +36,7 @@ public class YearSubmissions {
     private final ReadYear read;
     private final YearSubmissionTexts text;
     private final Initiatives initiatives;
-    private final ActorRegister register;
+    private final ParticipantRegister register;
     private final Bodies bodies;
     private final AskAdvisers askAdvisers;
     private final OpenItem openItem;
@@ -51,7 +51,7 @@ public class YearSubmissions {
             ReadYear read,
             YearSubmissionTexts text,
             Initiatives initiatives,
-            ActorRegister register,
+            ParticipantRegister register,
             Bodies bodies,
             AskAdvisers askAdvisers,
             OpenItem openItem,
@@ -142,7 +142,7 @@ public class YearSubmissions {
     /** The cluster's firms benefit from the initiative, so their seats are proposed for recusal. */
     private List<String> firms(UUID initiative) {
         return register.of(initiative).stream()
-                .map(RegisteredActor::actor)
+                .map(RegisteredParticipant::actor)
                 .filter(actor -> actor.kind() == ActorKind.FIRM)
                 .map(actor -> actor.name())
                 .toList();

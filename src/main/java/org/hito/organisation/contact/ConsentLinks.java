@@ -45,7 +45,7 @@ public class ConsentLinks {
     }
 
     /** The contact of a link, even if the consent was withdrawn. */
-    public Contact behind(String secret) {
+    public Contact contactOf(String secret) {
         return jdbc.sql("SELECT contact FROM actor_consent_link WHERE hash = ?")
                 .param(SecretToken.hash(secret))
                 .query(UUID.class)
@@ -56,10 +56,10 @@ public class ConsentLinks {
 
     /** Withdraws the consent. Repeating this changes nothing. */
     @Transactional
-    public void takeBack(String secret) {
-        UUID contact = behind(secret).id();
+    public void withdraw(String secret) {
+        UUID contact = contactOf(secret).id();
         currentActor.as(Actor.PROCESS, () -> {
-            contacts.takeBack(contact);
+            contacts.withdrawConsent(contact);
             return contact;
         });
     }

@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 public interface ContactMail {
 
     /** Whether mail can be sent at all. If not, the contact must be phoned. */
-    boolean leaves();
+    boolean canSend();
 
     /**
      * Queues a mail in the transaction of the event that it reports.

@@ -70,7 +70,7 @@ class ContactTable {
     }
 
     /** The names of the consenting contacts of organisations that participate in these initiatives. */
-    List<PeopleToName.Named> namedIn(Collection<UUID> initiatives) {
+    List<PersonSuggestions.SuggestedPerson> namedIn(Collection<UUID> initiatives) {
         return jdbc.sql(
                         """
                         SELECT DISTINCT v.data::jsonb ->> 'name' AS name, o.name AS organisation
@@ -80,12 +80,12 @@ class ContactTable {
                         ORDER BY name, organisation
                         """)
                 .param(initiatives.toArray(UUID[]::new))
-                .query(PeopleToName.Named.class)
+                .query(PersonSuggestions.SuggestedPerson.class)
                 .list();
     }
 
     /** The mail addresses of the contacts of an initiative's participants. */
-    List<ContactsWithAccount.Reached> reachedIn(UUID initiative) {
+    List<ContactsWithAccount.ContactAddress> addressesIn(UUID initiative) {
         return jdbc.sql(
                         """
                         SELECT DISTINCT c.organisation, lower(v.data::jsonb ->> 'mail') AS mail
@@ -94,7 +94,7 @@ class ContactTable {
                         WHERE c.withdrawn_at IS NULL AND a.initiative = ?
                         """)
                 .param(initiative)
-                .query(ContactsWithAccount.Reached.class)
+                .query(ContactsWithAccount.ContactAddress.class)
                 .list();
     }
 
@@ -124,7 +124,7 @@ class ContactTable {
                 .optional();
     }
 
-    void give(UUID id, UUID account) {
+    void assignAccount(UUID id, UUID account) {
         jdbc.sql("UPDATE actor_contact SET account = ? WHERE id = ?")
                 .params(account, id)
                 .update();

@@ -8,7 +8,7 @@ import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeAccess.Sight;
-import org.hito.organisation.register.EarlierContacts;
+import org.hito.organisation.register.LegacyContacts;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.Organisations;
 import org.hito.platform.NotAllowed;
@@ -22,14 +22,14 @@ import org.springframework.stereotype.Component;
 public class Contacts implements SubjectLoader<Contact> {
 
     private final ContactTable table;
-    private final EarlierContacts earlier;
+    private final LegacyContacts earlier;
     private final Organisations organisations;
     private final InitiativeAccess access;
     private final Past past;
 
     Contacts(
             ContactTable table,
-            EarlierContacts earlier,
+            LegacyContacts earlier,
             Organisations organisations,
             InitiativeAccess access,
             Past past) {

@@ -60,7 +60,7 @@ class ContactsToErase implements ErasablePeople {
     }
 
     @Override
-    public List<PersonMatch> met(String pattern, int most) {
+    public List<PersonMatch> search(String pattern, int most) {
         return jdbc.sql(
                         """
                         SELECT c.id, v.data::jsonb ->> 'name' AS called, o.name AS firm FROM actor_contact c

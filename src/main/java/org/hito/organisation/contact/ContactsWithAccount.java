@@ -17,7 +17,7 @@ import org.springframework.stereotype.Component;
 @Component
 public class ContactsWithAccount {
 
-    record Reached(UUID organisation, String mail) {}
+    record ContactAddress(UUID organisation, String mail) {}
 
     private final ContactTable contacts;
     private final People people;
@@ -38,7 +38,7 @@ public class ContactsWithAccount {
     }
 
     private Map<UUID, Set<UUID>> in(UUID initiative, Collection<UUID> asked) {
-        List<Reached> reached = contacts.reachedIn(initiative);
+        List<ContactAddress> reached = contacts.addressesIn(initiative);
         Map<UUID, Set<UUID>> found = new HashMap<>();
         if (!reached.isEmpty()) {
             for (Addressee it : people.addressees(asked).values()) {

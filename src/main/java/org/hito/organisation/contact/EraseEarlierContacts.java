@@ -7,7 +7,7 @@ import org.hito.audit.AuditEntry;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.Irreversible;
-import org.hito.organisation.register.EarlierContacts;
+import org.hito.organisation.register.LegacyContacts;
 import org.hito.organisation.register.Organisation;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
@@ -26,10 +26,10 @@ public class EraseEarlierContacts implements ButtonCommand<Organisation, EraseEa
     public record Earlier(List<String> items) {}
 
     private final Contacts contacts;
-    private final EarlierContacts earlier;
+    private final LegacyContacts earlier;
     private final AuditLog auditLog;
 
-    EraseEarlierContacts(Contacts contacts, EarlierContacts earlier, AuditLog auditLog) {
+    EraseEarlierContacts(Contacts contacts, LegacyContacts earlier, AuditLog auditLog) {
         this.contacts = contacts;
         this.earlier = earlier;
         this.auditLog = auditLog;

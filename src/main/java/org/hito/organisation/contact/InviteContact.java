@@ -90,12 +90,12 @@ public class InviteContact implements ButtonCommand<Contact, InviteContact.Invit
         UUID account = contact.account();
         if (account == null) {
             account = accounts.open(new Firm(contact.organisation(), firm), person.name(), person.mail());
-            table.give(id, account);
+            table.assignAccount(id, account);
         }
         PasswordChange.Link link = accounts.link(account);
-        if (mail.leaves()) {
+        if (mail.canSend()) {
             mail.write(contact, "actor.invitation", Map.of("firm", firm), link.path());
         }
-        return new Invitation(table.get(id), mail.leaves() ? null : link.path(), link.expiresAt());
+        return new Invitation(table.get(id), mail.canSend() ? null : link.path(), link.expiresAt());
     }
 }

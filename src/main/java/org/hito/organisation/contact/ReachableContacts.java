@@ -41,7 +41,7 @@ public class ReachableContacts {
     }
 
     /** Empty if the consent was withdrawn. */
-    public Optional<Contact> still(UUID contact) {
+    public Optional<Contact> ifActive(UUID contact) {
         return Optional.of(table.get(contact)).filter(it -> it.status() == Contact.Status.ACTIVE);
     }
 
@@ -54,12 +54,12 @@ public class ReachableContacts {
     @EventListener
     @Transactional(propagation = Propagation.MANDATORY)
     public void on(AccountDeclined event) {
-        table.withAccount(event.person()).ifPresent(it -> takeBack(it.id()));
+        table.withAccount(event.person()).ifPresent(it -> withdrawConsent(it.id()));
     }
 
     /** Withdraws the consent at the contact's own request. */
     @Transactional(propagation = Propagation.MANDATORY)
-    public void takeBack(UUID id) {
+    public void withdrawConsent(UUID id) {
         Contact contact = table.lock(id);
         if (contact.status() == Contact.Status.ACTIVE) {
             table.withdrawn(id, clock.instant());

@@ -25,7 +25,7 @@ class AnnulledOrganisationPages {
     @GetMapping("/actors/annulled")
     @TodayOnly
     String list(@RequestParam(required = false) @Nullable String after, Model model) {
-        organisations.mustBeRead();
+        organisations.requireReader();
         model.addAttribute("page", annulments.page(null, Organisations.AMENDABLE.name(), after, PageLimit.DEFAULT));
         return "organisation/annulled";
     }

@@ -7,7 +7,7 @@ import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.record.Aspect.OrganisationColumn;
 import org.hito.audit.record.RecordTypes;
-import org.hito.organisation.merge.KeptActors;
+import org.hito.organisation.merge.ParticipantRemoval;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -19,10 +19,10 @@ public class FormerContributors {
 
     private final JdbcClient jdbc;
     private final RecordTypes types;
-    private final KeptActors actors;
+    private final ParticipantRemoval actors;
     private final AuditLog auditLog;
 
-    FormerContributors(JdbcClient jdbc, RecordTypes types, KeptActors actors, AuditLog auditLog) {
+    FormerContributors(JdbcClient jdbc, RecordTypes types, ParticipantRemoval actors, AuditLog auditLog) {
         this.jdbc = jdbc;
         this.types = types;
         this.actors = actors;
@@ -37,17 +37,17 @@ public class FormerContributors {
                 .params(initiative, organisation)
                 .query(String.class)
                 .optional();
-        if (name.isEmpty() || actors.in(initiative, organisation) || hasOtherRecords(initiative, organisation)) {
+        if (name.isEmpty() || actors.hasRecords(initiative, organisation) || hasOtherRecords(initiative, organisation)) {
             return;
         }
-        actors.leave(initiative, organisation);
+        actors.remove(initiative, organisation);
         auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "actor.left-out")
                 .with("organisation", organisation.toString())
                 .with("name", name.get())
                 .with("grounds", grounds));
     }
 
-    /** {@link KeptActors} has looked at the contributions that still count. */
+    /** {@link ParticipantRemoval} has looked at the contributions that still count. */
     private boolean hasOtherRecords(UUID initiative, UUID organisation) {
         return types.all(OrganisationColumn.class).stream()
                 .filter(it -> !OrganisationRows.TABLES.contains(it.table())

@@ -9,15 +9,15 @@ import java.util.stream.Stream;
 import org.hito.annulment.Annulments;
 import org.hito.audit.record.Aspect.OrganisationColumn;
 import org.hito.audit.record.RecordTypes;
-import org.hito.organisation.enrolment.ActorUses;
-import org.hito.organisation.enrolment.ImportedActor;
+import org.hito.organisation.enrolment.ParticipantUses;
+import org.hito.organisation.enrolment.ImportedParticipant;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /** Finds which of many imported organisations other records refer to, with one statement for each referring column. */
 @Component
-class ImportedOrganisationUses implements ActorUses {
+class ImportedOrganisationUses implements ParticipantUses {
 
     /** Their rows describe the organisation itself. Of contacts, only those count that are not annulled. */
     private static final Set<String> OWN_TABLES = Set.of(
@@ -50,7 +50,7 @@ class ImportedOrganisationUses implements ActorUses {
 
     /** A row that names no initiative counts if it is not older than the participant. */
     @Override
-    public Set<UUID> used(List<ImportedActor> actors, Set<UUID> removed) {
+    public Set<UUID> used(List<ImportedParticipant> actors, Set<UUID> removed) {
         Stream<String> conditions = Stream.concat(
                 columns(OrganisationRows.TABLES)
                         .map(it ->
@@ -70,7 +70,7 @@ class ImportedOrganisationUses implements ActorUses {
         Set<UUID> used = new HashSet<>(jdbc.sql(
                         "SELECT id FROM (SELECT *, id = ANY (:removed) AS removed FROM actor WHERE id = ANY (:ids)) a WHERE "
                                 + conditions.collect(Collectors.joining(" OR ")))
-                .param("ids", actors.stream().map(ImportedActor::id).toArray(UUID[]::new))
+                .param("ids", actors.stream().map(ImportedParticipant::id).toArray(UUID[]::new))
                 .param("removed", removed.toArray(UUID[]::new))
                 .query(UUID.class)
                 .list());
@@ -80,7 +80,7 @@ class ImportedOrganisationUses implements ActorUses {
         return used;
     }
 
-    private boolean isInDocument(ImportedActor actor) {
+    private boolean isInDocument(ImportedParticipant actor) {
         String[] terms = {actor.organisation().toString(), actor.name()};
         return documents.stream().anyMatch(it -> !it.of(actor.organisation(), terms, new UUID[] {actor.initiative()})
                 .isEmpty());

@@ -13,7 +13,7 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.AuditEntry;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.Organisations;
-import org.hito.organisation.register.RegisterBatch;
+import org.hito.organisation.register.OrganisationBatches;
 import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.upload.ImportProgress;
 import org.springframework.context.MessageSource;
@@ -50,7 +50,7 @@ public class ImportedOrganisations implements ImportReversal {
             """;
 
     private final Organisations organisations;
-    private final RegisterBatch register;
+    private final OrganisationBatches register;
     private final OrganisationRows rows;
     private final ImportedOrganisationUses uses;
     private final Annulments annulments;
@@ -61,7 +61,7 @@ public class ImportedOrganisations implements ImportReversal {
 
     ImportedOrganisations(
             Organisations organisations,
-            RegisterBatch register,
+            OrganisationBatches register,
             OrganisationRows rows,
             ImportedOrganisationUses uses,
             Annulments annulments,

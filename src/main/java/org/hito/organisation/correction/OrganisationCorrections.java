@@ -12,7 +12,7 @@ import org.hito.audit.ChangeLog;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
 import org.hito.organisation.enrolment.DropEnrolment;
-import org.hito.organisation.merge.KeptActors;
+import org.hito.organisation.merge.ParticipantRemoval;
 import org.hito.organisation.register.ChangeOrganisation;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.Organisations;
@@ -43,7 +43,7 @@ class OrganisationCorrections implements Correctable<OrganisationCorrections.Ent
     private final OrganisationDependents dependents;
     private final ChangeOrganisation change;
     private final DropEnrolment enrolments;
-    private final KeptActors actors;
+    private final ParticipantRemoval actors;
     private final Annulments annulments;
     private final TaskForms forms;
     private final AuditLog auditLog;
@@ -55,7 +55,7 @@ class OrganisationCorrections implements Correctable<OrganisationCorrections.Ent
             OrganisationDependents dependents,
             ChangeOrganisation change,
             DropEnrolment enrolments,
-            KeptActors actors,
+            ParticipantRemoval actors,
             Annulments annulments,
             TaskForms forms,
             AuditLog auditLog,
@@ -79,7 +79,7 @@ class OrganisationCorrections implements Correctable<OrganisationCorrections.Ent
 
     @Override
     public Entry find(UUID id) {
-        organisations.mustBeRead();
+        organisations.requireReader();
         return organisations.known(List.of(id)).stream()
                 .findFirst()
                 .map(it -> new Entry(id, it.name(), it))
@@ -169,7 +169,7 @@ class OrganisationCorrections implements Correctable<OrganisationCorrections.Ent
         annulledUses.forEach(it -> it.remove(ids, grounds));
         enrolments.endAll(entry.id(), grounds);
         for (UUID initiative : initiatives) {
-            actors.leave(initiative, entry.id());
+            actors.remove(initiative, entry.id());
             auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "actor.left-out")
                     .with(ORGANISATION, entry.id().toString())
                     .with("name", entry.name())

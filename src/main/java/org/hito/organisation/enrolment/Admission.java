@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.hito.initiative.Initiatives;
-import org.hito.organisation.register.ActorsJoin;
+import org.hito.organisation.register.ParticipantsNamed;
 import org.hito.organisation.register.ChainLink;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.OrganisationCorrected;
@@ -32,7 +32,7 @@ public class Admission {
 
     private final EnrolmentTable enrolments;
     private final AdmissionTable table;
-    private final EnrolmentTrail trail;
+    private final EnrolmentAuditWriter auditLog;
     private final Organisations organisations;
     private final Initiatives initiatives;
     private final EligibilityRules eligibility;
@@ -42,7 +42,7 @@ public class Admission {
     Admission(
             EnrolmentTable enrolments,
             AdmissionTable table,
-            EnrolmentTrail trail,
+            EnrolmentAuditWriter auditLog,
             Organisations organisations,
             Initiatives initiatives,
             EligibilityRules eligibility,
@@ -50,7 +50,7 @@ public class Admission {
             Clock clock) {
         this.enrolments = enrolments;
         this.table = table;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.organisations = organisations;
         this.initiatives = initiatives;
         this.eligibility = eligibility;
@@ -60,10 +60,10 @@ public class Admission {
 
     @EventListener
     @Transactional(propagation = Propagation.MANDATORY)
-    public void on(ActorsJoin event) {
+    public void on(ParticipantsNamed event) {
         Map<UUID, @Nullable ChainLink> links = new HashMap<>();
         event.actors().forEach(it -> links.put(it.organisation(), it.link()));
-        ask(event.initiative(), links);
+        evaluate(event.initiative(), links);
     }
 
     /** Evaluates the firm again, because missing or wrong data may have been corrected. */
@@ -73,14 +73,14 @@ public class Admission {
         for (Enrolment it : table.waiting(event.organisation())) {
             Map<UUID, @Nullable ChainLink> link = new HashMap<>();
             link.put(it.organisation(), it.chainLink());
-            ask(it.initiative(), link);
+            evaluate(it.initiative(), link);
         }
     }
 
-    void ask(UUID initiative, Map<UUID, @Nullable ChainLink> links) {
+    void evaluate(UUID initiative, Map<UUID, @Nullable ChainLink> links) {
         Map<UUID, Enrolment> known = enrolments.last(initiative);
         List<Organisation> firms = organisations.firms(links.keySet()).stream()
-                .filter(it -> asked(known.get(it.id())))
+                .filter(it -> needsEvaluation(known.get(it.id())))
                 .toList();
         if (!firms.isEmpty()) {
             judge(initiative, firms, links, known);
@@ -88,7 +88,7 @@ public class Admission {
     }
 
     /** Whether the rules are evaluated again. A decision made by a person stays until the firm is proposed again. */
-    static boolean asked(@Nullable Enrolment known) {
+    static boolean needsEvaluation(@Nullable Enrolment known) {
         return known == null
                 || known.status() == EnrolmentStatus.INCOMPLETE
                 || known.status() == EnrolmentStatus.NOT_ELIGIBLE;
@@ -99,8 +99,8 @@ public class Admission {
             Collection<Organisation> firms,
             Map<UUID, @Nullable ChainLink> links,
             Map<UUID, Enrolment> known) {
-        Map<UUID, AdmissionTable.Elsewhere> elsewhere =
-                table.elsewhere(initiative, firms.stream().map(Organisation::id).toList());
+        Map<UUID, AdmissionTable.OtherInitiatives> elsewhere =
+                table.otherInitiatives(initiative, firms.stream().map(Organisation::id).toList());
         EligibilityRules.Current rules = eligibility.current();
         UUID by = Objects.requireNonNullElseGet(
                 currentActor.get().person(), () -> initiatives.get(initiative).directing());
@@ -132,15 +132,15 @@ public class Admission {
             if (before == null
                     || before.status() != made.status()
                     || !before.reasons().equals(reasons)) {
-                table.judged(made);
-                trail.judged(made, evaluation);
+                table.storeVerdict(made);
+                auditLog.judged(made, evaluation);
             }
         }
     }
 
-    static List<String> reasons(Decisions.Evaluation evaluation, AdmissionTable.@Nullable Elsewhere elsewhere) {
+    static List<String> reasons(Decisions.Evaluation evaluation, AdmissionTable.@Nullable OtherInitiatives otherInitiatives) {
         List<String> reasons = new ArrayList<>(Eligibility.reasons(evaluation));
-        if (elsewhere != null && elsewhere.initiatives() == 1 && !elsewhere.identified()) {
+        if (otherInitiatives != null && otherInitiatives.initiatives() == 1 && !otherInitiatives.identified()) {
             reasons.add(Eligibility.NO_IDENTITY);
         }
         return reasons;

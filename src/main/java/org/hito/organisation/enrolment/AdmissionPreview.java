@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.IntFunction;
-import org.hito.organisation.register.ActorFacts;
+import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.ChainLink;
 import org.hito.organisation.register.Organisation;
@@ -36,16 +36,16 @@ public class AdmissionPreview {
     }
 
     /** Organisations that are not firms have no outcome. */
-    public Map<ActorFacts, Outcome> of(UUID initiative, List<ActorFacts> rows) {
+    public Map<OrganisationFacts, Outcome> of(UUID initiative, List<OrganisationFacts> rows) {
         if (rows.isEmpty()) {
             return Map.of();
         }
         List<Organisation> organisations = register.after(initiative, rows);
         List<Optional<Outcome>> found =
                 of(initiative, organisations, i -> rows.get(i).chainLink());
-        Map<ActorFacts, Outcome> outcomes = new HashMap<>();
+        Map<OrganisationFacts, Outcome> outcomes = new HashMap<>();
         for (int i = 0; i < rows.size(); i++) {
-            ActorFacts row = rows.get(i);
+            OrganisationFacts row = rows.get(i);
             found.get(i).ifPresent(it -> outcomes.put(row, it));
         }
         return outcomes;
@@ -55,19 +55,19 @@ public class AdmissionPreview {
     List<Optional<Outcome>> of(
             UUID initiative, List<Organisation> organisations, IntFunction<@Nullable ChainLink> links) {
         Map<UUID, Enrolment> known = enrolments.last(initiative);
-        Map<UUID, AdmissionTable.Elsewhere> elsewhere = table.elsewhere(
+        Map<UUID, AdmissionTable.OtherInitiatives> elsewhere = table.otherInitiatives(
                 initiative, organisations.stream().map(Organisation::id).toList());
         EligibilityRules.Current rules = eligibility.current();
         List<Optional<Outcome>> outcomes = new ArrayList<>();
         for (int i = 0; i < organisations.size(); i++) {
             Organisation firm = organisations.get(i);
             Enrolment last = known.get(firm.id());
-            if (last != null && !Admission.asked(last)) {
+            if (last != null && !Admission.needsEvaluation(last)) {
                 outcomes.add(Optional.of(new Outcome(last.status(), last.reasons())));
             } else if (firm.kind() == ActorKind.FIRM) {
                 ChainLink given = links.apply(i);
                 ChainLink link = given == null ? Participation.link(firm, last) : given;
-                AdmissionTable.Elsewhere others = elsewhere.get(firm.id());
+                AdmissionTable.OtherInitiatives others = elsewhere.get(firm.id());
                 List<String> reasons = Admission.reasons(rules.evaluate(firm, link, others), others);
                 outcomes.add(Optional.of(new Outcome(Admission.status(reasons), reasons)));
             } else {

@@ -23,9 +23,9 @@ class AdmissionTable {
     }
 
     /** In how many other initiatives a firm participates or is proposed, and whether it has declared a primary one. */
-    record Elsewhere(UUID organisation, int initiatives, boolean identified) {}
+    record OtherInitiatives(UUID organisation, int initiatives, boolean identified) {}
 
-    Map<UUID, Elsewhere> elsewhere(UUID initiative, Collection<UUID> organisations) {
+    Map<UUID, OtherInitiatives> otherInitiatives(UUID initiative, Collection<UUID> organisations) {
         return jdbc
                 .sql(
                         """
@@ -37,14 +37,14 @@ class AdmissionTable {
                         """)
                 .param("initiative", initiative)
                 .param("organisations", organisations.toArray(UUID[]::new))
-                .query(Elsewhere.class)
+                .query(OtherInitiatives.class)
                 .list()
                 .stream()
-                .collect(Collectors.toMap(Elsewhere::organisation, it -> it));
+                .collect(Collectors.toMap(OtherInitiatives::organisation, it -> it));
     }
 
     /** Stores the verdict on a firm that a form named, replacing the previous one. */
-    void judged(Enrolment it) {
+    void storeVerdict(Enrolment it) {
         jdbc.sql("DELETE FROM enrolment WHERE initiative = ? AND organisation = ? AND NOT proposed"
                         + " AND status IN ('INCOMPLETE', 'NOT_ELIGIBLE', 'TO_DECIDE')")
                 .params(it.initiative(), it.organisation())
@@ -58,7 +58,7 @@ class AdmissionTable {
     }
 
     /** Deletes the negative verdicts from forms that a proposal supersedes. */
-    void overtaken(UUID initiative, UUID organisation) {
+    void deleteSuperseded(UUID initiative, UUID organisation) {
         jdbc.sql("DELETE FROM enrolment WHERE initiative = ? AND organisation = ? AND NOT proposed"
                         + " AND status IN ('INCOMPLETE', 'NOT_ELIGIBLE')")
                 .params(initiative, organisation)
@@ -77,7 +77,7 @@ class AdmissionTable {
     }
 
     /** The firm's proposals that the rules rejected and nobody has repeated, in open initiatives. */
-    List<Enrolment> proposedInVain(UUID organisation) {
+    List<Enrolment> rejectedProposals(UUID organisation) {
         return jdbc.sql(
                         EnrolmentTable.SELECT
                                 + """
@@ -103,7 +103,7 @@ class AdmissionTable {
     }
 
     /** Stores a new verdict of the rules. */
-    void reviewed(UUID id, EnrolmentStatus status, List<String> reasons, String decisionTable) {
+    void updateVerdict(UUID id, EnrolmentStatus status, List<String> reasons, String decisionTable) {
         jdbc.sql("UPDATE enrolment SET status = ?, reasons = ?, decision_table = ? WHERE id = ?")
                 .param(status.name())
                 .param(reasons.toArray(String[]::new))

@@ -10,7 +10,7 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeLocks;
 import org.hito.initiative.TeamRole;
-import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.ChainLink;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.Notices;
@@ -30,8 +30,8 @@ public class ApplyRegionChanges implements ButtonCommand<Initiative, ApplyRegion
 
     private final RegionChanges changes;
     private final Admission admission;
-    private final CorrectedFirm enrolled;
-    private final ActorRegister register;
+    private final EligibilityRecheckListener enrolled;
+    private final ParticipantRegister register;
     private final InitiativeAccess access;
     private final InitiativeLocks locks;
     private final Notices notices;
@@ -39,8 +39,8 @@ public class ApplyRegionChanges implements ButtonCommand<Initiative, ApplyRegion
     ApplyRegionChanges(
             RegionChanges changes,
             Admission admission,
-            CorrectedFirm enrolled,
-            ActorRegister register,
+            EligibilityRecheckListener enrolled,
+            ParticipantRegister register,
             InitiativeAccess access,
             InitiativeLocks locks,
             Notices notices) {
@@ -72,7 +72,7 @@ public class ApplyRegionChanges implements ButtonCommand<Initiative, ApplyRegion
                 toJudge.put(it.firm().id(), it.link());
             }
         }
-        admission.ask(id, toJudge);
+        admission.evaluate(id, toJudge);
         for (RegionChanges.Change it : all) {
             // A firm that was proposed and rejected is not yet among the initiative's organisations.
             ChainLink link = it.link();

@@ -13,19 +13,19 @@ import org.springframework.transaction.annotation.Transactional;
 public class CheckEligibility {
 
     private final EnrolmentTable table;
-    private final EnrolmentTrail trail;
+    private final EnrolmentAuditWriter auditLog;
     private final Organisations organisations;
     private final Decisions decisions;
     private final RegionSetting region;
 
     CheckEligibility(
             EnrolmentTable table,
-            EnrolmentTrail trail,
+            EnrolmentAuditWriter auditLog,
             Organisations organisations,
             Decisions decisions,
             RegionSetting region) {
         this.table = table;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.organisations = organisations;
         this.decisions = decisions;
         this.region = region;
@@ -50,7 +50,7 @@ public class CheckEligibility {
                         region.current()));
         List<String> reasons = Eligibility.reasons(evaluation);
         table.checked(id, reasons, evaluation.reference());
-        trail.checked(enrolment, evaluation, reasons);
+        auditLog.checked(enrolment, evaluation, reasons);
         return new Verdict(reasons.isEmpty(), others > 0);
     }
 }

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.Objects;
 import java.util.UUID;
 import org.hito.initiative.Initiatives;
-import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.Organisations;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.StateMoved;
@@ -23,9 +23,9 @@ import org.springframework.transaction.annotation.Transactional;
 public class DecideEnrolment {
 
     private final EnrolmentTable table;
-    private final EnrolmentTrail trail;
+    private final EnrolmentAuditWriter auditLog;
     private final Organisations organisations;
-    private final ActorRegister register;
+    private final ParticipantRegister register;
     private final Initiatives initiatives;
     private final CurrentActor currentActor;
     private final ApplicationEventPublisher events;
@@ -33,15 +33,15 @@ public class DecideEnrolment {
 
     DecideEnrolment(
             EnrolmentTable table,
-            EnrolmentTrail trail,
+            EnrolmentAuditWriter auditLog,
             Organisations organisations,
-            ActorRegister register,
+            ParticipantRegister register,
             Initiatives initiatives,
             CurrentActor currentActor,
             ApplicationEventPublisher events,
             Clock clock) {
         this.table = table;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.organisations = organisations;
         this.register = register;
         this.initiatives = initiatives;
@@ -83,7 +83,7 @@ public class DecideEnrolment {
     private void end(Enrolment enrolment, EnrolmentStatus how, @Nullable String grounds) {
         Instant now = clock.instant();
         table.end(enrolment.id(), how, currentActor.person(), now, grounds);
-        trail.ended(enrolment, how, currentActor.person(), now, grounds);
+        auditLog.ended(enrolment, how, currentActor.person(), now, grounds);
         events.publishEvent(new EnrolmentDecided(
                 enrolment.id(),
                 enrolment.initiative(),

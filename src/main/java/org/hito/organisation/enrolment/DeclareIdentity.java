@@ -13,19 +13,19 @@ import org.springframework.transaction.annotation.Transactional;
 public class DeclareIdentity {
 
     private final EnrolmentTable table;
-    private final EnrolmentTrail trail;
+    private final EnrolmentAuditWriter auditLog;
     private final Initiatives initiatives;
     private final CurrentActor currentActor;
     private final Clock clock;
 
     DeclareIdentity(
             EnrolmentTable table,
-            EnrolmentTrail trail,
+            EnrolmentAuditWriter auditLog,
             Initiatives initiatives,
             CurrentActor currentActor,
             Clock clock) {
         this.table = table;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.initiatives = initiatives;
         this.currentActor = currentActor;
         this.clock = clock;
@@ -38,6 +38,6 @@ public class DeclareIdentity {
         table.identified(id, primary, fit);
         var before = table.identity(enrolment.organisation()).orElse(null);
         table.identity(enrolment.organisation(), primary, currentActor.person(), clock.instant());
-        trail.identified(enrolment, before, primary, fit);
+        auditLog.identified(enrolment, before, primary, fit);
     }
 }

@@ -36,7 +36,7 @@ public class DropEnrolment implements InputCommand<Enrolment, ReasonRequest, Non
 
     private final EnrolmentTable table;
     private final Enrolments enrolments;
-    private final EnrolmentTrail trail;
+    private final EnrolmentAuditWriter auditLog;
     private final Initiatives initiatives;
     private final Processes processes;
     private final CurrentActor currentActor;
@@ -45,14 +45,14 @@ public class DropEnrolment implements InputCommand<Enrolment, ReasonRequest, Non
     DropEnrolment(
             EnrolmentTable table,
             Enrolments enrolments,
-            EnrolmentTrail trail,
+            EnrolmentAuditWriter auditLog,
             Initiatives initiatives,
             Processes processes,
             CurrentActor currentActor,
             Clock clock) {
         this.table = table;
         this.enrolments = enrolments;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.initiatives = initiatives;
         this.processes = processes;
         this.currentActor = currentActor;
@@ -129,6 +129,6 @@ public class DropEnrolment implements InputCommand<Enrolment, ReasonRequest, Non
     private void end(Enrolment enrolment, EnrolmentStatus how, @Nullable UUID by, @Nullable String grounds) {
         Instant now = clock.instant();
         table.end(enrolment.id(), how, by, now, grounds);
-        trail.ended(enrolment, how, by, now, grounds);
+        auditLog.ended(enrolment, how, by, now, grounds);
     }
 }

@@ -14,9 +14,9 @@ class EligibilityRules {
     record Current(Decisions.Table table, Region region) {
 
         Decisions.Evaluation evaluate(
-                Organisation firm, @Nullable ChainLink link, AdmissionTable.@Nullable Elsewhere elsewhere) {
+                Organisation firm, @Nullable ChainLink link, AdmissionTable.@Nullable OtherInitiatives otherInitiatives) {
             return table.evaluate(
-                    Eligibility.inputs(firm, link, elsewhere == null ? 0 : elsewhere.initiatives(), region));
+                    Eligibility.inputs(firm, link, otherInitiatives == null ? 0 : otherInitiatives.initiatives(), region));
         }
     }
 

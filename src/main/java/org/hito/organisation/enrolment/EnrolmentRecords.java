@@ -156,11 +156,11 @@ class EnrolmentRecords implements RecordDeclaration {
                                 ENROLMENT,
                                 STANDS.keySet(),
                                 List.of(ENROLMENT),
-                                List.of(FirmsThatStay.FIRM),
+                                List.of(EnrolmentFirmReading.FIRM),
                                 Match.LAST,
-                                of(FirmsThatStay.FIRM),
-                                new FirmsThatStay(jdbc))
-                        .since(FirmsThatStay.FIRM)
+                                of(EnrolmentFirmReading.FIRM),
+                                new EnrolmentFirmReading(jdbc))
+                        .since(EnrolmentFirmReading.FIRM)
                         .alwaysEntered(),
                 new Comparison(
                                 ENROLMENT,
@@ -185,10 +185,10 @@ class EnrolmentRecords implements RecordDeclaration {
                                 ENROLMENT,
                                 JUDGED,
                                 List.of(ENROLMENT),
-                                List.of(EnrolmentTrail.BY),
+                                List.of(EnrolmentAuditWriter.BY),
                                 Match.COPY,
-                                of("requested_by AS \"" + EnrolmentTrail.BY + "\"", " WHERE NOT proposed"))
-                        .since(EnrolmentTrail.BY),
+                                of("requested_by AS \"" + EnrolmentAuditWriter.BY + "\"", " WHERE NOT proposed"))
+                        .since(EnrolmentAuditWriter.BY),
                 new Comparison(
                                 ENROLMENT,
                                 JUDGED,

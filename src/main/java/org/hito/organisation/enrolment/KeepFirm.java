@@ -27,7 +27,7 @@ import org.hito.platform.StateMoved;
 public class KeepFirm implements InputCommand<Enrolment, ReasonRequest, None> {
 
     private final EnrolmentTable table;
-    private final EnrolmentTrail trail;
+    private final EnrolmentAuditWriter auditLog;
     private final Initiatives initiatives;
     private final InitiativeAccess access;
     private final CurrentActor currentActor;
@@ -35,13 +35,13 @@ public class KeepFirm implements InputCommand<Enrolment, ReasonRequest, None> {
 
     KeepFirm(
             EnrolmentTable table,
-            EnrolmentTrail trail,
+            EnrolmentAuditWriter auditLog,
             Initiatives initiatives,
             InitiativeAccess access,
             CurrentActor currentActor,
             Clock clock) {
         this.table = table;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.initiatives = initiatives;
         this.access = access;
         this.currentActor = currentActor;
@@ -71,7 +71,7 @@ public class KeepFirm implements InputCommand<Enrolment, ReasonRequest, None> {
         check.validate();
         Instant now = clock.instant();
         table.end(enrolment.id(), EnrolmentStatus.ENROLLED, currentActor.person(), now, grounds);
-        trail.kept(enrolment, currentActor.person(), now, grounds);
+        auditLog.kept(enrolment, currentActor.person(), now, grounds);
         return None.NONE;
     }
 }

@@ -14,7 +14,7 @@ import org.hito.identity.People;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Team;
-import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.Organisation;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
@@ -40,11 +40,11 @@ public class ListEnrolment {
     public record Verdict(EnrolmentStatus standing, List<String> reasons, boolean settled) {}
 
     /** @param joined false for an organisation that only contributes */
-    record ActorRow(UUID id, UUID organisation, boolean joined) {}
+    record ParticipantEntry(UUID id, UUID organisation, boolean joined) {}
 
     private final AdmissionPreview preview;
     private final EnrolmentTable enrolments;
-    private final ActorRegister register;
+    private final ParticipantRegister register;
     private final Initiatives initiatives;
     private final Team team;
     private final People people;
@@ -53,7 +53,7 @@ public class ListEnrolment {
     ListEnrolment(
             AdmissionPreview preview,
             EnrolmentTable enrolments,
-            ActorRegister register,
+            ParticipantRegister register,
             Initiatives initiatives,
             Team team,
             People people,
@@ -92,20 +92,20 @@ public class ListEnrolment {
     public Map<UUID, Verdict> verdicts(UUID initiative, List<Organisation> organisations) {
         List<Optional<AdmissionPreview.Outcome>> outcomes = preview.of(initiative, organisations, index -> null);
         Map<UUID, Enrolment> known = enrolments.last(initiative);
-        Map<UUID, ActorRow> actors = actors(initiative);
+        Map<UUID, ParticipantEntry> actors = actors(initiative);
         Map<UUID, Verdict> verdicts = new HashMap<>();
         for (int i = 0; i < organisations.size(); i++) {
             Organisation it = organisations.get(i);
-            ActorRow actor = actors.get(it.id());
+            ParticipantEntry actor = actors.get(it.id());
             boolean joined = actor != null && actor.joined();
             verdicts.put(
                     it.id(),
                     outcomes.get(i)
                             .map(found ->
-                                    new Verdict(found.status(), found.reasons(), !Admission.asked(known.get(it.id()))))
+                                    new Verdict(found.status(), found.reasons(), !Admission.needsEvaluation(known.get(it.id()))))
                             .orElseGet(() -> it.kind() == null
                                     ? new Verdict(
-                                            EnrolmentStatus.INCOMPLETE, List.of(ActorRegister.KIND_UNKNOWN), joined)
+                                            EnrolmentStatus.INCOMPLETE, List.of(ParticipantRegister.KIND_UNKNOWN), joined)
                                     : new Verdict(EnrolmentStatus.ENROLLED, List.of(), joined)));
         }
         return verdicts;
@@ -123,12 +123,12 @@ public class ListEnrolment {
             return List.of();
         }
         Map<UUID, Enrolment> known = enrolments.last(initiative);
-        Map<UUID, ActorRow> before = actors(initiative);
+        Map<UUID, ParticipantEntry> before = actors(initiative);
         register.add(initiative, organisations, it -> Participation.link(it, known.get(it.id())));
-        Map<UUID, ActorRow> after = actors(initiative);
+        Map<UUID, ParticipantEntry> after = actors(initiative);
         return organisations.stream()
                 .map(it -> {
-                    ActorRow earlier = before.get(it.id());
+                    ParticipantEntry earlier = before.get(it.id());
                     UUID actor = Objects.requireNonNull(after.get(it.id())).id();
                     return new ImportItem(ITEM_TYPE, actor, earlier == null ? null : String.valueOf(earlier.joined()));
                 })
@@ -140,13 +140,13 @@ public class ListEnrolment {
         return actors(initiative).keySet();
     }
 
-    private Map<UUID, ActorRow> actors(UUID initiative) {
+    private Map<UUID, ParticipantEntry> actors(UUID initiative) {
         return jdbc
                 .sql("SELECT id, organisation, joined FROM actor WHERE initiative = ?")
                 .param(initiative)
-                .query(ActorRow.class)
+                .query(ParticipantEntry.class)
                 .list()
                 .stream()
-                .collect(Collectors.toMap(ActorRow::organisation, it -> it, (first, other) -> first));
+                .collect(Collectors.toMap(ParticipantEntry::organisation, it -> it, (first, other) -> first));
     }
 }

@@ -30,7 +30,7 @@ class ListEnrolmentReversal implements ImportReversal {
     private final EnrolmentTable enrolments;
     private final DropEnrolment drop;
     private final Admission admission;
-    private final ActorUses uses;
+    private final ParticipantUses uses;
     private final TeamAccess team;
     private final CurrentActor currentActor;
     private final AuditLog auditLog;
@@ -40,7 +40,7 @@ class ListEnrolmentReversal implements ImportReversal {
             EnrolmentTable enrolments,
             DropEnrolment drop,
             Admission admission,
-            ActorUses uses,
+            ParticipantUses uses,
             TeamAccess team,
             CurrentActor currentActor,
             AuditLog auditLog) {
@@ -62,13 +62,13 @@ class ListEnrolmentReversal implements ImportReversal {
     @Override
     public Map<UUID, KeptReason> reverse(List<ImportItem> items, String grounds) {
         Map<UUID, ImportItem> byActor = items.stream().collect(Collectors.toMap(ImportItem::record, it -> it));
-        List<ImportedActor> actors = actors(byActor.keySet());
+        List<ImportedParticipant> actors = actors(byActor.keySet());
         if (actors.isEmpty()) {
             return Map.of();
         }
         UUID initiative = actors.get(0).initiative();
         if (!team.permission(initiative).isGranted()) {
-            return actors.stream().collect(Collectors.toMap(ImportedActor::id, it -> KeptReason.REFUSED));
+            return actors.stream().collect(Collectors.toMap(ImportedParticipant::id, it -> KeptReason.REFUSED));
         }
         Set<UUID> added = items.stream()
                 .filter(it -> it.replaced() == null)
@@ -78,7 +78,7 @@ class ListEnrolmentReversal implements ImportReversal {
         Map<UUID, Enrolment> known = enrolments.last(initiative);
         Map<UUID, KeptReason> kept = new HashMap<>();
         Map<UUID, @Nullable ChainLink> waiting = new HashMap<>();
-        for (ImportedActor actor : actors) {
+        for (ImportedParticipant actor : actors) {
             Enrolment last = known.get(actor.organisation());
             if (last != null && (last.decidedBy() != null || last.open())) {
                 kept.put(actor.id(), KeptReason.CHANGED);
@@ -98,11 +98,11 @@ class ListEnrolmentReversal implements ImportReversal {
                 }
             }
         }
-        admission.ask(initiative, waiting);
+        admission.evaluate(initiative, waiting);
         return kept;
     }
 
-    private void withdraw(ImportedActor actor, @Nullable Enrolment last, String grounds) {
+    private void withdraw(ImportedParticipant actor, @Nullable Enrolment last, String grounds) {
         if (last != null && last.living()) {
             drop.end(last, currentActor.person(), grounds);
         }
@@ -132,7 +132,7 @@ class ListEnrolmentReversal implements ImportReversal {
                 .flatMap(it -> it);
     }
 
-    private List<ImportedActor> actors(Set<UUID> ids) {
+    private List<ImportedParticipant> actors(Set<UUID> ids) {
         return jdbc.sql(
                         """
                         SELECT id, initiative, organisation, name, chain_link,
@@ -140,7 +140,7 @@ class ListEnrolmentReversal implements ImportReversal {
                         FROM actor WHERE id = ANY (?) ORDER BY id FOR UPDATE
                         """)
                 .param(ids.toArray(UUID[]::new))
-                .query(Rows.of(ImportedActor.class))
+                .query(Rows.of(ImportedParticipant.class))
                 .list();
     }
 }

@@ -20,7 +20,7 @@ public class MergeEnrolments {
 
     private final EnrolmentTable table;
     private final DropEnrolment drop;
-    private final EnrolmentTrail trail;
+    private final EnrolmentAuditWriter auditLog;
     private final Initiatives initiatives;
     private final CurrentActor currentActor;
     private final Clock clock;
@@ -28,13 +28,13 @@ public class MergeEnrolments {
     MergeEnrolments(
             EnrolmentTable table,
             DropEnrolment drop,
-            EnrolmentTrail trail,
+            EnrolmentAuditWriter auditLog,
             Initiatives initiatives,
             CurrentActor currentActor,
             Clock clock) {
         this.table = table;
         this.drop = drop;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.initiatives = initiatives;
         this.currentActor = currentActor;
         this.clock = clock;
@@ -87,7 +87,7 @@ public class MergeEnrolments {
         table.identity(survivor, primary, currentActor.person(), clock.instant());
         both.filter(it -> it.initiative().equals(primary))
                 .findFirst()
-                .ifPresent(it -> trail.identified(it, null, primary, null));
+                .ifPresent(it -> auditLog.identified(it, null, primary, null));
     }
 
     private List<Enrolment> living(UUID firm) {

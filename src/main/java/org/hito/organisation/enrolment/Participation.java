@@ -11,11 +11,11 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.hito.form.FormOption;
 import org.hito.organisation.register.ActorKind;
-import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.ChainLink;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.Organisations;
-import org.hito.organisation.register.RegisteredActor;
+import org.hito.organisation.register.RegisteredParticipant;
 import org.hito.platform.Ids;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -29,14 +29,14 @@ import org.springframework.util.function.SingletonSupplier;
 @Component
 public class Participation {
 
-    private final ActorRegister register;
+    private final ParticipantRegister register;
     private final EnrolmentTable enrolments;
     private final AdmissionTable table;
     private final Organisations organisations;
     private final EligibilityRules eligibility;
 
     Participation(
-            ActorRegister register,
+            ParticipantRegister register,
             EnrolmentTable enrolments,
             AdmissionTable table,
             Organisations organisations,
@@ -49,7 +49,7 @@ public class Participation {
     }
 
     /** Firms that take part in the initiative, by name. */
-    public List<RegisteredActor> firms(UUID initiative) {
+    public List<RegisteredParticipant> firms(UUID initiative) {
         return register.of(initiative).stream()
                 .filter(it -> it.actor().kind() == ActorKind.FIRM && it.takesPart())
                 .toList();
@@ -70,30 +70,30 @@ public class Participation {
         Rules rules = rules(initiative, firms);
         Set<UUID> outside = new HashSet<>(firms);
         organisations.known(firms).stream()
-                .filter(it -> against(rules, it, known.get(it.id())).isEmpty())
+                .filter(it -> objections(rules, it, known.get(it.id())).isEmpty())
                 .forEach(it -> outside.remove(it.id()));
         return outside;
     }
 
     /** Each value is loaded lazily, once for all firms. */
     private record Rules(
-            Supplier<EligibilityRules.Current> current, Supplier<Map<UUID, AdmissionTable.Elsewhere>> elsewhere) {}
+            Supplier<EligibilityRules.Current> current, Supplier<Map<UUID, AdmissionTable.OtherInitiatives>> elsewhere) {}
 
     private Rules rules(UUID initiative, Collection<UUID> firms) {
         return new Rules(
                 SingletonSupplier.of(eligibility::current),
-                SingletonSupplier.of(() -> table.elsewhere(initiative, List.copyOf(firms))));
+                SingletonSupplier.of(() -> table.otherInitiatives(initiative, List.copyOf(firms))));
     }
 
-    /** @throws NotAdmitted with the failed rules or missing data */
+    /** @throws FirmNotAdmitted with the failed rules or missing data */
     public void mustTakePart(UUID initiative, UUID firm) {
         Organisation named = organisations.known(firm);
-        against(
+        objections(
                         rules(initiative, List.of(firm)),
                         named,
                         enrolments.last(initiative).get(firm))
                 .ifPresent(reasons -> {
-                    throw new NotAdmitted(named.name(), reasons);
+                    throw new FirmNotAdmitted(named.name(), reasons);
                 });
     }
 
@@ -108,13 +108,13 @@ public class Participation {
      * The codes of the rules that the firm fails, or empty if it is admitted. The list may be empty if the director declined
      * the firm.
      */
-    private Optional<List<String>> against(Rules rules, Organisation firm, @Nullable Enrolment last) {
-        if (last != null && !Admission.asked(last)) {
+    private Optional<List<String>> objections(Rules rules, Organisation firm, @Nullable Enrolment last) {
+        if (last != null && !Admission.needsEvaluation(last)) {
             return last.living() ? Optional.empty() : Optional.of(last.reasons());
         }
-        AdmissionTable.Elsewhere elsewhere = rules.elsewhere().get().get(firm.id());
+        AdmissionTable.OtherInitiatives otherInitiatives = rules.elsewhere().get().get(firm.id());
         List<String> reasons =
-                Admission.reasons(rules.current().get().evaluate(firm, link(firm, last), elsewhere), elsewhere);
+                Admission.reasons(rules.current().get().evaluate(firm, link(firm, last), otherInitiatives), otherInitiatives);
         return reasons.isEmpty() ? Optional.empty() : Optional.of(reasons);
     }
 

@@ -90,8 +90,8 @@ public class RegionChanges {
             return List.of();
         }
         EligibilityRules.Current rules = eligibility.current();
-        Map<UUID, AdmissionTable.Elsewhere> elsewhere =
-                table.elsewhere(initiative, moved.stream().map(Organisation::id).toList());
+        Map<UUID, AdmissionTable.OtherInitiatives> elsewhere =
+                table.otherInitiatives(initiative, moved.stream().map(Organisation::id).toList());
         return moved.stream()
                 .flatMap(it ->
                         change(rules, it, Objects.requireNonNull(last.get(it.id())), elsewhere.get(it.id())).stream())
@@ -102,9 +102,9 @@ public class RegionChanges {
             EligibilityRules.Current rules,
             Organisation firm,
             Enrolment enrolment,
-            AdmissionTable.@Nullable Elsewhere elsewhere) {
+            AdmissionTable.@Nullable OtherInitiatives otherInitiatives) {
         ChainLink link = Participation.link(firm, enrolment);
-        Decisions.Evaluation evaluation = rules.evaluate(firm, link, elsewhere);
+        Decisions.Evaluation evaluation = rules.evaluate(firm, link, otherInitiatives);
         List<String> reasons = Eligibility.reasons(evaluation);
         if (reasons.contains(Eligibility.OUTSIDE_REGION) == excluded(enrolment)) {
             return Optional.empty();
@@ -116,9 +116,9 @@ public class RegionChanges {
                     ? Optional.of(new Change(enrolment, firm, link, evaluation, after))
                     : Optional.empty();
         }
-        return Admission.asked(enrolment)
+        return Admission.needsEvaluation(enrolment)
                 ? Optional.of(new Change(
-                        enrolment, firm, link, evaluation, Admission.status(Admission.reasons(evaluation, elsewhere))))
+                        enrolment, firm, link, evaluation, Admission.status(Admission.reasons(evaluation, otherInitiatives))))
                 : Optional.empty();
     }
 

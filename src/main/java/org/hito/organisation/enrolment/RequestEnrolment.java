@@ -52,7 +52,7 @@ public class RequestEnrolment implements FormCommand<Initiative, Enrolment> {
     private final EnrolmentTable table;
     private final AdmissionTable admissions;
     private final Enrolments enrolments;
-    private final EnrolmentTrail trail;
+    private final EnrolmentAuditWriter auditLog;
     private final Processes processes;
     private final People people;
     private final Clock clock;
@@ -64,7 +64,7 @@ public class RequestEnrolment implements FormCommand<Initiative, Enrolment> {
             EnrolmentTable table,
             AdmissionTable admissions,
             Enrolments enrolments,
-            EnrolmentTrail trail,
+            EnrolmentAuditWriter auditLog,
             Processes processes,
             People people,
             Clock clock,
@@ -74,7 +74,7 @@ public class RequestEnrolment implements FormCommand<Initiative, Enrolment> {
         this.table = table;
         this.admissions = admissions;
         this.enrolments = enrolments;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.processes = processes;
         this.people = people;
         this.clock = clock;
@@ -132,13 +132,13 @@ public class RequestEnrolment implements FormCommand<Initiative, Enrolment> {
                 null,
                 null,
                 null);
-        admissions.overtaken(initiative, firm.id());
+        admissions.deleteSuperseded(initiative, firm.id());
         try {
             table.add(made);
         } catch (DuplicateKeyException twice) {
             throw StateMoved.slip("problem.enrolment-twice", firm.name());
         }
-        trail.requested(made);
+        auditLog.requested(made);
         processes.start(PROCESS, made.id().toString(), Map.of("initiativeId", initiative.toString()));
         return table.get(made.id());
     }

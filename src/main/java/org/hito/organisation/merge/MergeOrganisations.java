@@ -25,17 +25,17 @@ import org.hito.platform.Permission;
         operation = "merge_merge",
         customPage = true)
 @Irreversible("confirm.merge")
-public class MergeOrganisations implements InputCommand<Organisation, SentMerge, MergeOrganisations.Survivor> {
+public class MergeOrganisations implements InputCommand<Organisation, MergeRequest, MergeOrganisations.Survivor> {
 
     private static final int ID_LENGTH = 36;
 
     /** @param merged the organisation that now points to this one */
     public record Survivor(UUID id, String name, UUID merged) {}
 
-    private final MergeActors merge;
+    private final OrganisationMerger merge;
     private final Organisations organisations;
 
-    MergeOrganisations(MergeActors merge, Organisations organisations) {
+    MergeOrganisations(OrganisationMerger merge, Organisations organisations) {
         this.merge = merge;
         this.organisations = organisations;
     }
@@ -46,7 +46,7 @@ public class MergeOrganisations implements InputCommand<Organisation, SentMerge,
     }
 
     @Override
-    public Survivor execute(Organisation survivor, SentMerge input, InputCheck check) {
+    public Survivor execute(Organisation survivor, MergeRequest input, InputCheck check) {
         String other = check.text("other", input.other(), ID_LENGTH);
         String grounds = check.grounds(input.grounds());
         check.validate();

@@ -102,7 +102,7 @@ class MergeTable {
     }
 
     /** The organisation's name in each of its initiatives. */
-    Map<UUID, String> called(UUID organisation) {
+    Map<UUID, String> namesByInitiative(UUID organisation) {
         Map<UUID, String> names = new HashMap<>();
         jdbc.sql("SELECT initiative, name FROM actor WHERE organisation = ?")
                 .param(organisation)

@@ -2,7 +2,7 @@ package org.hito.organisation.overview;
 
 import java.util.List;
 import java.util.Map;
-import org.hito.organisation.register.AboutOrganisation;
+import org.hito.organisation.register.OrganisationProfileSource;
 import org.hito.organisation.register.TimelineEntry;
 import org.hito.organisation.register.TimelineKind;
 import org.hito.platform.Cursor;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param timeline the other entries, newest first
  */
 public record FirmProfile(
-        List<AboutOrganisation.Section> sections,
+        List<OrganisationProfileSource.Section> sections,
         Map<TimelineKind, List<String>> summary,
         List<TimelineEntry> ongoing,
         List<TimelineEntry> timeline) {

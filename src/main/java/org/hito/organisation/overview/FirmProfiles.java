@@ -12,9 +12,9 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.organisation.register.AboutOrganisation;
-import org.hito.organisation.register.AboutOrganisation.Other;
-import org.hito.organisation.register.AboutOrganisation.Section;
+import org.hito.organisation.register.OrganisationProfileSource;
+import org.hito.organisation.register.OrganisationProfileSource.RelatedOrganisation;
+import org.hito.organisation.register.OrganisationProfileSource.Section;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.TimelineEntry;
 import org.hito.organisation.register.TimelineKind;
@@ -25,12 +25,12 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Assembles the profile of an organisation from all {@link AboutOrganisation} components. */
+/** Assembles the profile of an organisation from all {@link OrganisationProfileSource} components. */
 @Component
 public class FirmProfiles {
 
     private static final int NAMED_PARTNERS = 3;
-    private static final AboutOrganisation DEFAULTS = new AboutOrganisation() {};
+    private static final OrganisationProfileSource DEFAULTS = new OrganisationProfileSource() {};
     private static final List<TimelineKind> SUMMARISED = List.of(
             TimelineKind.NEEDS,
             TimelineKind.SERVICES,
@@ -40,7 +40,7 @@ public class FirmProfiles {
 
     private record Part(Section section, TimelineKind kind, List<String> summary) {
 
-        Part(AboutOrganisation source, Section section) {
+        Part(OrganisationProfileSource source, Section section) {
             this(section, source.kind(section), source.summary(section));
         }
 
@@ -49,11 +49,11 @@ public class FirmProfiles {
         }
     }
 
-    private final ObjectProvider<AboutOrganisation> sources;
+    private final ObjectProvider<OrganisationProfileSource> sources;
     private final CommunityCalendar calendar;
     private final MessageSource messages;
 
-    FirmProfiles(ObjectProvider<AboutOrganisation> sources, CommunityCalendar calendar, MessageSource messages) {
+    FirmProfiles(ObjectProvider<OrganisationProfileSource> sources, CommunityCalendar calendar, MessageSource messages) {
         this.sources = sources;
         this.calendar = calendar;
         this.messages = messages;
@@ -69,7 +69,7 @@ public class FirmProfiles {
 
     /** For a user of the organisation itself. */
     public FirmProfile toItself(Organisation organisation) {
-        return profile(parts(it -> it.toItself(organisation)).toList(), Stream.empty());
+        return profile(parts(it -> it.selfServiceSection(organisation)).toList(), Stream.empty());
     }
 
     /** Warnings that the organisation may leave. */
@@ -79,7 +79,7 @@ public class FirmProfiles {
                 .toList();
     }
 
-    private Stream<Part> parts(Function<AboutOrganisation, Optional<Section>> read) {
+    private Stream<Part> parts(Function<OrganisationProfileSource, Optional<Section>> read) {
         return sources.orderedStream().flatMap(source -> read.apply(source).map(it -> new Part(source, it)).stream());
     }
 
@@ -117,7 +117,7 @@ public class FirmProfiles {
     private Optional<String> partners(List<Part> parts) {
         Map<String, List<String>> byName = parts.stream()
                 .flatMap(it -> it.section().others().stream())
-                .map(Other::name)
+                .map(RelatedOrganisation::name)
                 .collect(Collectors.groupingBy(PlainName::of, LinkedHashMap::new, Collectors.toList()));
         if (byName.isEmpty()) {
             return Optional.empty();

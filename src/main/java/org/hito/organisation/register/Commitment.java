@@ -16,8 +16,8 @@ public record Commitment(
         @Nullable LocalDate until) {
 
     public Commitment {
-        hoursPerMonth = Plain.numberOrNull(hoursPerMonth);
-        amount = Plain.numberOrNull(amount);
+        hoursPerMonth = NormalisedNumbers.numberOrNull(hoursPerMonth);
+        amount = NormalisedNumbers.numberOrNull(amount);
     }
 
     Commitment by(String name) {

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 public interface ContributionHistory {
 
     /** The contributions of an organisation that the current user may see, newest first. */
-    PageOf<AboutOrganisation.Line> contributions(UUID organisation, @Nullable String after);
+    PageOf<OrganisationProfileSource.Line> contributions(UUID organisation, @Nullable String after);
 
     /** SQL that selects {@code organisation} and {@code initiative} for each contribution, to embed in another statement. */
     String contributionsQuery();

@@ -24,7 +24,7 @@ class FirmsForAccounts implements FirmNames {
                 .filter(TaxId.Typed::right)
                 .map(TaxId.Typed::taxId)
                 .flatMap(table::byTaxId)
-                .or(() -> table.byName(ClusterActor.normalised(typed)))
+                .or(() -> table.byName(ClusterParticipant.normalised(typed)))
                 .map(it -> new Firm(it.id(), it.name()));
     }
 

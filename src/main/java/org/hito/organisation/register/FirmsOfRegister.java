@@ -12,9 +12,9 @@ import org.springframework.stereotype.Component;
 @Component
 class FirmsOfRegister implements FirmsOfCluster {
 
-    private final ActorStore store;
+    private final ParticipantTable store;
 
-    FirmsOfRegister(ActorStore store) {
+    FirmsOfRegister(ParticipantTable store) {
         this.store = store;
     }
 
@@ -28,7 +28,7 @@ class FirmsOfRegister implements FirmsOfCluster {
     public KnownFirms known(UUID initiative) {
         Map<String, UUID> byName = new HashMap<>();
         Map<UUID, UUID> byId = new HashMap<>();
-        for (ActorStore.FirmName it : store.firmNames(initiative)) {
+        for (ParticipantTable.FirmName it : store.firmNames(initiative)) {
             byName.put(FirmsOfCluster.plain(it.name()), it.living());
             byId.put(it.known(), it.living());
         }

@@ -22,12 +22,12 @@ public class FormerNames {
     }
 
     /** The current names of an initiative's participants, by each normalised former name. */
-    public Map<String, String> now(UUID initiative) {
+    public Map<String, String> currentNames(UUID initiative) {
         return by("a.name", initiative);
     }
 
     /** The ids of an initiative's participants, by each normalised former name. */
-    Map<String, UUID> actors(UUID initiative) {
+    Map<String, UUID> participants(UUID initiative) {
         Map<String, UUID> ids = new HashMap<>();
         by("a.id::text", initiative).forEach((name, id) -> ids.put(name, UUID.fromString(id)));
         return ids;
@@ -45,7 +45,7 @@ public class FormerNames {
                         """)
                 .param(initiative)
                 .query(row -> {
-                    found.put(ClusterActor.normalised(row.getString(1)), row.getString(2));
+                    found.put(ClusterParticipant.normalised(row.getString(1)), row.getString(2));
                 });
         return found;
     }
@@ -63,11 +63,11 @@ public class FormerNames {
                 .param("name", before.name())
                 .param("id", after.id())
                 .update();
-        return call(after, before.name());
+        return renameParticipants(after, before.name());
     }
 
     /** Renames the participants that have the old name, and returns their initiatives. */
-    List<UUID> call(Organisation organisation, String before) {
+    List<UUID> renameParticipants(Organisation organisation, String before) {
         return jdbc.sql(
                         """
                         UPDATE actor a SET name = :name, name_key = :key
@@ -77,8 +77,8 @@ public class FormerNames {
                         """)
                 .param("id", organisation.id())
                 .param("name", organisation.name())
-                .param("key", ClusterActor.normalised(organisation.name()))
-                .param("before", ClusterActor.normalised(before))
+                .param("key", ClusterParticipant.normalised(organisation.name()))
+                .param("before", ClusterParticipant.normalised(before))
                 .query(UUID.class)
                 .list();
     }
@@ -91,7 +91,7 @@ public class FormerNames {
     }
 
     /** Whether the directory knows the organisation only from this initiative's forms. */
-    public boolean only(UUID initiative, UUID organisation) {
+    public boolean knownOnlyFrom(UUID initiative, UUID organisation) {
         @Nullable
         Boolean only = jdbc.sql(
                         """

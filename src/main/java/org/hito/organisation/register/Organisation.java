@@ -29,7 +29,7 @@ public record Organisation(
     }
 
     /** Fills in unknown values from an initiative's form. Known values are not overwritten. */
-    public Organisation learning(ActorFacts facts) {
+    public Organisation completedWith(OrganisationFacts facts) {
         return new Organisation(
                 id,
                 name,
@@ -46,7 +46,7 @@ public record Organisation(
         return new Organisation(id, name, number, kind, size, chainLinks, anchor, constituted, municipality);
     }
 
-    Organisation called(String other) {
+    Organisation withName(String other) {
         return new Organisation(id, other, taxId, kind, size, chainLinks, anchor, constituted, municipality);
     }
 

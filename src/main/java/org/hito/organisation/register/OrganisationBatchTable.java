@@ -52,7 +52,7 @@ class OrganisationBatchTable {
     }
 
     /** The organisations by the digits of their tax ids. A merged one resolves to its survivor. */
-    Map<String, Organisation> numbered(Collection<String> digits) {
+    Map<String, Organisation> organisationsByTaxId(Collection<String> digits) {
         Map<String, Organisation> found = new HashMap<>();
         jdbc.sql(
                         """
@@ -107,7 +107,7 @@ class OrganisationBatchTable {
         return found;
     }
 
-    List<Organisation> standing(Collection<UUID> ids) {
+    List<Organisation> unmerged(Collection<UUID> ids) {
         return jdbc.sql("SELECT * FROM organisation WHERE id = ANY (?) AND merged_into IS NULL")
                 .param(ids.toArray(UUID[]::new))
                 .query(OrganisationTable::row)
@@ -136,7 +136,7 @@ class OrganisationBatchTable {
                 .param("now", Timestamp.from(now))
                 .param("ids", texts(all, it -> it.id().toString()))
                 .param("names", texts(all, Organisation::name))
-                .param("keys", texts(all, it -> ClusterActor.normalised(it.name())))
+                .param("keys", texts(all, it -> ClusterParticipant.normalised(it.name())))
                 .param(
                         "taxIds",
                         texts(all, it -> it.taxId() == null ? null : it.taxId().digits()))

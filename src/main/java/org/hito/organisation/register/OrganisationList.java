@@ -22,9 +22,9 @@ class OrganisationList {
         this.table = table;
     }
 
-    List<Organisation> page(RegisterFilter filter, @Nullable Cursor after, int rows) {
+    List<Organisation> page(OrganisationFilter filter, @Nullable Cursor after, int rows) {
         String digits = filter.text().replaceAll("[.\\s-]", "");
-        String name = ClusterActor.normalised(filter.text());
+        String name = ClusterParticipant.normalised(filter.text());
         String longest = SearchWords.longest(name);
         var query = jdbc.sql("SELECT * FROM organisation o WHERE merged_into IS NULL AND ("
                         + (SearchWords.isIndexed(longest) ? "name_key LIKE :longest AND " : "")

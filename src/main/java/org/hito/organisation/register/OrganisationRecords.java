@@ -114,7 +114,7 @@ class OrganisationRecords implements RecordDeclaration {
                                           'municipality', municipality) AS "facts:json"
                                         FROM organisation
                                         """),
-                                new Registered())
+                                new DirectoryReading())
                         .since(NAME, FACTS)
                         .alwaysEntered(),
                 new Comparison(
@@ -145,12 +145,12 @@ class OrganisationRecords implements RecordDeclaration {
                                         "/initiatives/{id}/actors",
                                         "initiative",
                                         "SELECT initiative, organisation, name FROM actor"),
-                                new Called())
+                                new ParticipantNameReading())
                         .since(NAME));
     }
 
     /** The audit entry of a merge contains both names. */
-    private static final class Registered implements Reading {
+    private static final class DirectoryReading implements Reading {
 
         @Override
         public @Nullable Object of(String event, @Nullable Object told) {
@@ -172,7 +172,7 @@ class OrganisationRecords implements RecordDeclaration {
     }
 
     /** After a merge, an initiative may keep another name than the directory. Earlier versions did not log that name. */
-    private static final class Called implements Reading {
+    private static final class ParticipantNameReading implements Reading {
 
         private static final Set<String> UNKNOWN_AFTER = Set.of(ACTOR_MERGED, LEFT_OUT);
 

@@ -174,7 +174,7 @@ class OrganisationTable {
                         WHERE o.id IS DISTINCT FROM CAST(:id AS uuid) ORDER BY near.likeness DESC, o.id LIMIT :rows
                         """)
                 .param("id", beside)
-                .param("key", ClusterActor.normalised(name))
+                .param("key", ClusterParticipant.normalised(name))
                 .param("least", SIMILAR)
                 .param("rows", SIMILAR_SHOWN)
                 .query(OrganisationTable::row)
@@ -209,7 +209,7 @@ class OrganisationTable {
     private static Map<String, @Nullable Object> columns(Organisation it) {
         Map<String, @Nullable Object> columns = facts(it);
         columns.put("id", it.id());
-        columns.put("nameKey", ClusterActor.normalised(it.name()));
+        columns.put("nameKey", ClusterParticipant.normalised(it.name()));
         columns.put("chainLinks", it.chainLinks().stream().map(Enum::name).toArray(String[]::new));
         return columns;
     }

@@ -95,7 +95,7 @@ public class Organisations implements SubjectLoader<Organisation> {
                         () -> new NotAllowed("problem.actor-register-not-kept"));
     }
 
-    public void mustBeKept() {
+    public void requireEditor() {
         permission().require();
     }
 
@@ -115,18 +115,18 @@ public class Organisations implements SubjectLoader<Organisation> {
     }
 
     /** Filtering by an initiative that the reader may not see gives an empty page. */
-    public PageOf<Organisation> page(RegisterFilter filter, @Nullable String after, int limit) {
-        mustBeRead();
+    public PageOf<Organisation> page(OrganisationFilter filter, @Nullable String after, int limit) {
+        requireReader();
         if (filter.initiative() != null && seen(List.of(filter.initiative())).isEmpty()) {
             return PageOf.empty();
         }
         List<Organisation> rows = list.page(filter, Cursor.parse(after, 2), limit + 1);
-        return PageOf.cut(rows, limit, it -> Cursor.of(ClusterActor.normalised(it.name()), it.id()));
+        return PageOf.cut(rows, limit, it -> Cursor.of(ClusterParticipant.normalised(it.name()), it.id()));
     }
 
     /** The filter options for the current user. */
     public Choices choices(@Nullable UUID chosen, @Nullable String called) {
-        mustBeRead();
+        requireReader();
         return new Choices(list.municipalities(), choices.seen(TAKES_PART, chosen, called));
     }
 
@@ -135,15 +135,15 @@ public class Organisations implements SubjectLoader<Organisation> {
 
     /** Logs that the current user exported the results of this filter. */
     @Transactional(propagation = Propagation.REQUIRES_NEW)
-    public void exported(String format, Map<String, String> asked) {
-        mustBeRead();
+    public void logExport(String format, Map<String, String> asked) {
+        requireReader();
         auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "actor.register-exported")
                 .with("format", format)
                 .with("filter", asked));
     }
 
     public Organisation get(UUID id) {
-        mustBeRead();
+        requireReader();
         return past.there("organisation", "id", id, () -> known(id));
     }
 
@@ -163,7 +163,7 @@ public class Organisations implements SubjectLoader<Organisation> {
     }
 
     public Optional<Organisation> byTaxId(TaxId taxId) {
-        mustBeRead();
+        requireReader();
         return table.byTaxId(taxId);
     }
 
@@ -197,11 +197,11 @@ public class Organisations implements SubjectLoader<Organisation> {
      */
     @Transactional(propagation = Propagation.MANDATORY)
     public void merged(Organisation merged, Organisation before, Organisation after, Collection<UUID> told) {
-        formerNames.call(after, merged.name()).stream()
+        formerNames.renameParticipants(after, merged.name()).stream()
                 .filter(it -> !told.contains(it))
                 .forEach(it -> renamed(it, merged.name(), after));
         if (!before.equals(after)) {
-            keep(before, after);
+            store(before, after);
         }
     }
 
@@ -246,26 +246,26 @@ public class Organisations implements SubjectLoader<Organisation> {
     }
 
     /** Resolves a name to a registered organisation. */
-    Optional<UUID> meant(String name) {
-        return table.byName(ClusterActor.normalised(name)).map(Organisation::id);
+    Optional<UUID> resolve(String name) {
+        return table.byName(ClusterParticipant.normalised(name)).map(Organisation::id);
     }
 
     /** Corrects an organisation's name. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void rename(UUID id, String name) {
         Organisation before = known(id);
-        change(before, before.called(name.strip()));
+        change(before, before.withName(name.strip()));
     }
 
     /** The organisation of a participant that a form of this initiative names. It is registered if it is new. */
     @Transactional(propagation = Propagation.MANDATORY)
-    public UUID named(ActorFacts facts, UUID initiative) {
-        return addOrChange(facts.name(), initiative, it -> it.learning(facts)).id();
+    public UUID named(OrganisationFacts facts, UUID initiative) {
+        return addOrChange(facts.name(), initiative, it -> it.completedWith(facts)).id();
     }
 
     /** Applies a change to the organisation with this name, which is registered if it is new. */
     Organisation addOrChange(String name, UUID initiative, UnaryOperator<Organisation> change) {
-        Organisation before = table.byName(ClusterActor.normalised(name)).orElse(null);
+        Organisation before = table.byName(ClusterParticipant.normalised(name)).orElse(null);
         if (before == null) {
             Organisation added = add(change.apply(Organisation.named(name)));
             formerNames.namedBy(added.id(), initiative);
@@ -285,13 +285,13 @@ public class Organisations implements SubjectLoader<Organisation> {
 
     void change(Organisation before, Organisation after) {
         if (!before.equals(after)) {
-            keep(before, after);
+            store(before, after);
             auditLog.record(entry("actor.organisation-changed", after)
                     .changed("facts", OrganisationTable.facts(before), OrganisationTable.facts(after)));
         }
     }
 
-    private void keep(Organisation before, Organisation after) {
+    private void store(Organisation before, Organisation after) {
         table.change(after);
         if (!before.name().equals(after.name())) {
             formerNames.renamed(before, after).forEach(it -> renamed(it, before.name(), after));
@@ -311,7 +311,7 @@ public class Organisations implements SubjectLoader<Organisation> {
                 || !access.bodiesOf(person.id()).isEmpty();
     }
 
-    public void mustBeRead() {
+    public void requireReader() {
         if (!mayRead()) {
             throw new NotAllowed("problem.actor-register-not-read");
         }

@@ -10,50 +10,50 @@ import org.hito.platform.PlainName;
 import org.hito.platform.TaxId;
 import org.springframework.stereotype.Component;
 
-/** Works out what the register would hold after {@link ActorRegister#tell}, with a fixed number of queries and no changes. */
+/** Works out what the register would hold after {@link ParticipantRegister#register}, with a fixed number of queries and no changes. */
 @Component
 public class RegisterPreview {
 
     private final OrganisationBatchTable table;
-    private final ActorStore actors;
+    private final ParticipantTable actors;
     private final FormerNames formerNames;
 
-    RegisterPreview(OrganisationBatchTable table, ActorStore actors, FormerNames formerNames) {
+    RegisterPreview(OrganisationBatchTable table, ParticipantTable actors, FormerNames formerNames) {
         this.table = table;
         this.actors = actors;
         this.formerNames = formerNames;
     }
 
     /** One organisation for each row, in order. Those that are not registered get a temporary id. */
-    public List<Organisation> after(UUID initiative, List<ActorFacts> rows) {
+    public List<Organisation> after(UUID initiative, List<OrganisationFacts> rows) {
         Map<String, Organisation> byName = new HashMap<>(byFormerName(initiative));
         byName.putAll(
                 table.matching(rows.stream().map(it -> PlainName.of(it.name())).toList()));
         Map<String, Organisation> byTaxId =
-                table.numbered(rows.stream().flatMap(it -> taxId(it).stream()).toList());
+                table.organisationsByTaxId(rows.stream().flatMap(it -> taxId(it).stream()).toList());
         return rows.stream()
                 .map(row -> taxId(row)
                         .map(byTaxId::get)
                         .orElseGet(() -> byName.getOrDefault(PlainName.of(row.name()), Organisation.named(row.name())))
-                        .learning(row))
+                        .completedWith(row))
                 .toList();
     }
 
     private Map<String, Organisation> byFormerName(UUID initiative) {
-        Map<String, UUID> former = formerNames.actors(initiative);
+        Map<String, UUID> former = formerNames.participants(initiative);
         if (former.isEmpty()) {
             return Map.of();
         }
         Map<UUID, UUID> ids = actors.organisations(initiative);
         Map<UUID, Organisation> byId =
-                table.standing(ids.values()).stream().collect(Collectors.toMap(Organisation::id, it -> it));
+                table.unmerged(ids.values()).stream().collect(Collectors.toMap(Organisation::id, it -> it));
         Map<String, Organisation> found = new HashMap<>();
         former.forEach((name, actor) ->
                 Optional.ofNullable(ids.get(actor)).map(byId::get).ifPresent(it -> found.put(name, it)));
         return found;
     }
 
-    private static Optional<String> taxId(ActorFacts row) {
+    private static Optional<String> taxId(OrganisationFacts row) {
         return TaxId.read(row.name()).filter(TaxId.Typed::right).map(it -> it.taxId()
                 .digits());
     }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 public interface ServiceHistory {
 
     /** The deliveries to an organisation that the current user may see, newest first. */
-    PageOf<AboutOrganisation.Line> deliveries(UUID organisation, @Nullable String after);
+    PageOf<OrganisationProfileSource.Line> deliveries(UUID organisation, @Nullable String after);
 
     /** SQL that selects {@code organisation} and {@code initiative} for each delivery. */
     String deliveriesQuery();

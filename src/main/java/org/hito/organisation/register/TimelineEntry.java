@@ -5,4 +5,4 @@ package org.hito.organisation.register;
  *
  * @param label what kind of record it is, in the reader's language
  */
-public record TimelineEntry(TimelineKind kind, String label, AboutOrganisation.Line line) {}
+public record TimelineEntry(TimelineKind kind, String label, OrganisationProfileSource.Line line) {}

@@ -32,14 +32,14 @@ import org.jspecify.annotations.Nullable;
         errors = CommandRoute.Errors.ALL)
 @Irreversible("confirm.apply-corrections")
 public class ApplyImportCorrections
-        implements InputCommand<ActorImport, ApplyImportCorrections.SentCorrections, ActorImport> {
+        implements InputCommand<OrganisationImport, ApplyImportCorrections.CorrectionsRequest, OrganisationImport> {
 
     private static final Pattern FIELD = Pattern.compile(
             "([0-9]{1,7})[.](" + Arrays.stream(Column.values()).map(Enum::name).collect(Collectors.joining("|")) + ")");
 
     /** @param take the lines and columns to apply; all of them if omitted */
     @Schema(name = "SentCorrections")
-    public record SentCorrections(@Nullable List<FileCorrections.Taken> take) {}
+    public record CorrectionsRequest(@Nullable List<FileCorrections.SelectedCorrection> take) {}
 
     private final FileCorrections corrections;
     private final Organisations organisations;
@@ -50,25 +50,25 @@ public class ApplyImportCorrections
     }
 
     @Override
-    public Permission permission(ActorImport file) {
+    public Permission permission(OrganisationImport file) {
         return organisations.permission();
     }
 
     @Override
-    public ActorImport execute(ActorImport file, SentCorrections input, InputCheck check) {
-        return corrections.take(file.id(), input.take());
+    public OrganisationImport execute(OrganisationImport file, CorrectionsRequest input, InputCheck check) {
+        return corrections.apply(file.id(), input.take());
     }
 
     /** The page sends {@code all}, or the line and column of each chosen field, as in {@code take=12.SIZE}. */
     @Override
-    public SentCorrections fromPage(Target target) {
-        return new SentCorrections(
+    public CorrectionsRequest fromPage(Target target) {
+        return new CorrectionsRequest(
                 Boolean.parseBoolean(target.parameter("all"))
                         ? null
                         : taken(target.parameters().getOrDefault("take", List.of())));
     }
 
-    private static List<FileCorrections.Taken> taken(List<String> take) {
+    private static List<FileCorrections.SelectedCorrection> taken(List<String> take) {
         Map<Integer, Set<Column>> lines = new TreeMap<>();
         for (String each : take) {
             Matcher field = FIELD.matcher(each);
@@ -79,7 +79,7 @@ public class ApplyImportCorrections
                     .add(Column.valueOf(field.group(2)));
         }
         return lines.entrySet().stream()
-                .map(it -> new FileCorrections.Taken(it.getKey(), it.getValue()))
+                .map(it -> new FileCorrections.SelectedCorrection(it.getKey(), it.getValue()))
                 .toList();
     }
 }

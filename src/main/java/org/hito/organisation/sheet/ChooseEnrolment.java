@@ -21,7 +21,7 @@ import org.springframework.util.StringUtils;
         operation = "import_chooseEnrolment",
         notice = "actor.import.enrolment.chosen",
         errors = CommandRoute.Errors.ALL)
-public class ChooseEnrolment implements InputCommand<ActorImport, ChooseEnrolment.SentEnrolment, ActorImport> {
+public class ChooseEnrolment implements InputCommand<OrganisationImport, ChooseEnrolment.EnrolmentChoiceRequest, OrganisationImport> {
 
     private static final int MAX_MUNICIPALITY = 80;
 
@@ -32,20 +32,20 @@ public class ChooseEnrolment implements InputCommand<ActorImport, ChooseEnrolmen
      * @param municipality for the firms that have none
      */
     @Schema(name = "SentEnrolment")
-    public record SentEnrolment(
+    public record EnrolmentChoiceRequest(
             @Nullable String initiative,
             @Nullable String chainLink,
             @Nullable Boolean constituted,
             @Nullable String municipality) {}
 
-    private final ActorImports imports;
+    private final OrganisationImportTable imports;
     private final Organisations organisations;
     private final ImportEnrolment enrolment;
     private final ImportTable table;
     private final DetailTable details;
 
     ChooseEnrolment(
-            ActorImports imports,
+            OrganisationImportTable imports,
             Organisations organisations,
             ImportEnrolment enrolment,
             ImportTable table,
@@ -58,12 +58,12 @@ public class ChooseEnrolment implements InputCommand<ActorImport, ChooseEnrolmen
     }
 
     @Override
-    public Permission permission(ActorImport file) {
+    public Permission permission(OrganisationImport file) {
         return organisations.permission();
     }
 
     @Override
-    public ActorImport execute(ActorImport file, SentEnrolment input, InputCheck check) {
+    public OrganisationImport execute(OrganisationImport file, EnrolmentChoiceRequest input, InputCheck check) {
         ChainLink link = StringUtils.hasText(input.chainLink())
                 ? check.choice("chainLink", input.chainLink(), ChainLink.values())
                 : null;
@@ -73,7 +73,7 @@ public class ChooseEnrolment implements InputCommand<ActorImport, ChooseEnrolmen
                 : null;
         check.validate();
         table.lock(file.id());
-        ActorImports.mustBeOpen(imports.get(file.id()));
+        OrganisationImportTable.mustBeOpen(imports.get(file.id()));
         String initiative = input.initiative();
         if (initiative == null || initiative.isBlank()) {
             table.enrolment(file.id(), null);

@@ -8,7 +8,7 @@ import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hito.form.activity.ActivityCodes;
-import org.hito.organisation.sheet.HeadingWords.Topic;
+import org.hito.organisation.sheet.HeadingKeywordMatcher.Topic;
 import org.hito.platform.TaxId;
 import org.hito.spreadsheet.mapping.ColumnChoice;
 import org.hito.spreadsheet.table.Sheet;
@@ -20,14 +20,14 @@ final class ColumnProposal {
     private static final int SAMPLE = 200;
 
     private final Sheet sheet;
-    private final SheetWords words;
-    private final HeadingWords topics;
+    private final OrganisationSheetLabels words;
+    private final HeadingKeywordMatcher topics;
     private final List<@Nullable String> keys;
     private final List<ColumnChoice> choices = new ArrayList<>();
     private final boolean namesPeople;
 
     /** @param known the field of each column whose whole heading is known */
-    ColumnProposal(Sheet sheet, List<@Nullable String> known, SheetWords words, HeadingWords topics) {
+    ColumnProposal(Sheet sheet, List<@Nullable String> known, OrganisationSheetLabels words, HeadingKeywordMatcher topics) {
         this.sheet = sheet;
         this.words = words;
         this.topics = topics;
@@ -85,12 +85,12 @@ final class ColumnProposal {
         if (about(column, Topic.LEGAL_NAME)) {
             return 0;
         }
-        return words.is(heading(column), SheetWords.Hint.ANY_NAME) ? 3 : about(column, Topic.NAME) ? 1 : 2;
+        return words.is(heading(column), OrganisationSheetLabels.Hint.ANY_NAME) ? 3 : about(column, Topic.NAME) ? 1 : 2;
     }
 
     private boolean isPersonName(int column) {
         boolean heading = holds(column, DetailColumn.CONTACT_NAME)
-                || words.is(heading(column), SheetWords.Hint.ANY_NAME)
+                || words.is(heading(column), OrganisationSheetLabels.Hint.ANY_NAME)
                 || about(column, Topic.NAME) && about(column, Topic.PERSON)
                 || about(column, Topic.FULL_NAME) && !about(column, Topic.FIRM);
         return heading

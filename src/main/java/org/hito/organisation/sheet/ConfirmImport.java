@@ -28,7 +28,7 @@ import org.hito.organisation.contact.ContactPurpose;
 import org.hito.organisation.correction.ImportedOrganisations;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.Organisations;
-import org.hito.organisation.register.RegisterBatch;
+import org.hito.organisation.register.OrganisationBatches;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
@@ -54,7 +54,7 @@ import org.springframework.util.StringUtils;
         notice = "actor.import.imported",
         errors = CommandRoute.Errors.ALL,
         transactional = false)
-public class ConfirmImport implements InputCommand<ActorImport, ConfirmImport.SentConfirmation, ActorImport> {
+public class ConfirmImport implements InputCommand<OrganisationImport, ConfirmImport.ImportConfirmationRequest, OrganisationImport> {
 
     /**
      * The last four fields state the consent of the file's people. Without them, no contact is recorded.
@@ -67,7 +67,7 @@ public class ConfirmImport implements InputCommand<ActorImport, ConfirmImport.Se
      * @param consented true confirms that each person read the consent text and agreed to it
      */
     @Schema(name = "SentConfirmation")
-    public record SentConfirmation(
+    public record ImportConfirmationRequest(
             @Nullable Boolean leaveOutSimilar,
             @Nullable List<Integer> doNotEnrol,
             @Nullable String purpose,
@@ -75,11 +75,11 @@ public class ConfirmImport implements InputCommand<ActorImport, ConfirmImport.Se
             @Nullable String consentedOn,
             @Nullable Boolean consented) {}
 
-    private final ActorImports imports;
+    private final OrganisationImportTable imports;
     private final Organisations organisations;
     private final UploadStore files;
     private final ImportProgress progress;
-    private final RegisterBatch register;
+    private final OrganisationBatches register;
     private final ImportedOrganisations imported;
     private final ImportEnrolment enrolment;
     private final ImportDetails details;
@@ -91,11 +91,11 @@ public class ConfirmImport implements InputCommand<ActorImport, ConfirmImport.Se
     private final TransactionTemplate transaction;
 
     ConfirmImport(
-            ActorImports imports,
+            OrganisationImportTable imports,
             Organisations organisations,
             UploadStore files,
             ImportProgress progress,
-            RegisterBatch register,
+            OrganisationBatches register,
             ImportedOrganisations imported,
             ImportEnrolment enrolment,
             ImportDetails details,
@@ -122,13 +122,13 @@ public class ConfirmImport implements InputCommand<ActorImport, ConfirmImport.Se
     }
 
     @Override
-    public Permission permission(ActorImport file) {
+    public Permission permission(OrganisationImport file) {
         return organisations.permission();
     }
 
     @Override
-    public SentConfirmation fromPage(Target target) {
-        return new SentConfirmation(
+    public ImportConfirmationRequest fromPage(Target target) {
+        return new ImportConfirmationRequest(
                 Boolean.parseBoolean(target.parameter("leaveOutSimilar")),
                 target.parameters().getOrDefault("doNotEnrol", List.of()).stream()
                         .map(it -> it.matches("[0-9]{1,7}") ? Integer.parseInt(it) : 0)
@@ -140,7 +140,7 @@ public class ConfirmImport implements InputCommand<ActorImport, ConfirmImport.Se
     }
 
     @Override
-    public ActorImport execute(ActorImport file, SentConfirmation input, InputCheck check) {
+    public OrganisationImport execute(OrganisationImport file, ImportConfirmationRequest input, InputCheck check) {
         Consent consent = consent(input, check);
         check.validate();
         try (ImportProgress.Task running = progress.begin(file.fileName())) {
@@ -152,7 +152,7 @@ public class ConfirmImport implements InputCommand<ActorImport, ConfirmImport.Se
         return imports.get(file.id());
     }
 
-    private @Nullable Consent consent(SentConfirmation input, InputCheck check) {
+    private @Nullable Consent consent(ImportConfirmationRequest input, InputCheck check) {
         Map<String, Boolean> stated = new TreeMap<>(Map.of(
                 "purpose", StringUtils.hasText(input.purpose()),
                 "obtained", StringUtils.hasText(input.obtained()),
@@ -175,11 +175,11 @@ public class ConfirmImport implements InputCommand<ActorImport, ConfirmImport.Se
     }
 
     /** Returns false, and marks the lines, if some of them have been registered since the preview. */
-    private boolean confirm(UUID id, SentConfirmation input, @Nullable Consent consent, ImportProgress.Task running) {
+    private boolean confirm(UUID id, ImportConfirmationRequest input, @Nullable Consent consent, ImportProgress.Task running) {
         register.lock();
         table.lock(id);
-        ActorImport file = imports.get(id);
-        ActorImports.mustBeOpen(file);
+        OrganisationImport file = imports.get(id);
+        OrganisationImportTable.mustBeOpen(file);
         if (markConflicts(id)) {
             return false;
         }
@@ -187,7 +187,7 @@ public class ConfirmImport implements InputCommand<ActorImport, ConfirmImport.Se
         Map<Integer, ImportEnrolment.Candidate> joining = joining(file, input);
         UUID batch = batches.open(ImportRecords.KIND, null, file.fileName()).id();
         Consumer<List<ImportItem>> items = some -> batches.add(batch, some);
-        table.inBatches(id, ImportTable.Which.GOOD, lines -> {
+        table.inBatches(id, ImportTable.LineFilter.GOOD, lines -> {
             List<Organisation> made = new ArrayList<>();
             for (ImportLine line : lines) {
                 if (withoutSimilar && line.similar() != null) {
@@ -216,11 +216,11 @@ public class ConfirmImport implements InputCommand<ActorImport, ConfirmImport.Se
 
     private boolean markConflicts(UUID id) {
         AtomicBoolean found = new AtomicBoolean();
-        table.inBatches(id, ImportTable.Which.GOOD, lines -> {
-            List<ImportLine> taken = new Clashes(register)
-                    .found(lines).stream().filter(it -> !it.good()).toList();
+        table.inBatches(id, ImportTable.LineFilter.GOOD, lines -> {
+            List<ImportLine> taken = new DuplicateLineFinder(register)
+                    .markDuplicates(lines).stream().filter(it -> !it.isValid()).toList();
             if (!taken.isEmpty()) {
-                table.spoil(id, taken);
+                table.markInvalid(id, taken);
                 found.set(true);
             }
         });
@@ -228,7 +228,7 @@ public class ConfirmImport implements InputCommand<ActorImport, ConfirmImport.Se
     }
 
     /** The organisations that join the initiative, by line. */
-    private Map<Integer, ImportEnrolment.Candidate> joining(ActorImport file, SentConfirmation input) {
+    private Map<Integer, ImportEnrolment.Candidate> joining(OrganisationImport file, ImportConfirmationRequest input) {
         if (file.enrolment() != null) {
             enrolment.authorised(file.enrolment().initiative());
         }
@@ -245,14 +245,14 @@ public class ConfirmImport implements InputCommand<ActorImport, ConfirmImport.Se
 
     private static Organisation organisation(UUID id, ImportLine line, ImportEnrolment.@Nullable Candidate joining) {
         return joining == null
-                ? Objects.requireNonNull(line.facts()).organisation(ActorImport.newOrganisation(id, line.number()))
+                ? Objects.requireNonNull(line.facts()).organisation(OrganisationImport.newOrganisation(id, line.number()))
                 : joining.completed();
     }
 
-    private void finish(ActorImport file, UUID batch, int registered) {
-        table.confirmed(file.id(), registered, clock.instant());
+    private void finish(OrganisationImport file, UUID batch, int registered) {
+        table.markConfirmed(file.id(), registered, clock.instant());
         table.batch(file.id(), batch);
-        details.forget(file);
+        details.deletePreviewData(file);
         if (file.bad() == 0) {
             files.delete(file.file());
         }

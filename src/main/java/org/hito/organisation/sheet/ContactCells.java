@@ -8,7 +8,7 @@ import org.hito.form.FormDataValidator;
 import org.hito.form.FormValidationResult;
 import org.hito.form.FormSchema;
 import org.hito.organisation.contact.ContactPerson;
-import org.hito.organisation.sheet.HeadingWords.Topic;
+import org.hito.organisation.sheet.HeadingKeywordMatcher.Topic;
 import org.hito.platform.PlainName;
 import org.hito.spreadsheet.mapping.MappedSheet;
 import org.hito.spreadsheet.table.Cell;
@@ -36,9 +36,9 @@ final class ContactCells {
 
     private final MappedSheet mapped;
     private final FormSchema form;
-    private final HeadingWords topics;
+    private final HeadingKeywordMatcher topics;
 
-    ContactCells(MappedSheet mapped, FormSchema form, HeadingWords topics) {
+    ContactCells(MappedSheet mapped, FormSchema form, HeadingKeywordMatcher topics) {
         this.mapped = mapped;
         this.form = form;
         this.topics = topics;

@@ -20,14 +20,14 @@ import org.springframework.http.HttpStatus;
         notice = "actor.import.discarded",
         back = "/actors/imports")
 @Irreversible("confirm.discard-import")
-public class DiscardImport implements ButtonCommand<ActorImport, None> {
+public class DiscardImport implements ButtonCommand<OrganisationImport, None> {
 
-    private final ActorImports imports;
+    private final OrganisationImportTable imports;
     private final Organisations organisations;
     private final ImportTable table;
     private final UploadStore files;
 
-    DiscardImport(ActorImports imports, Organisations organisations, ImportTable table, UploadStore files) {
+    DiscardImport(OrganisationImportTable imports, Organisations organisations, ImportTable table, UploadStore files) {
         this.imports = imports;
         this.organisations = organisations;
         this.table = table;
@@ -35,15 +35,15 @@ public class DiscardImport implements ButtonCommand<ActorImport, None> {
     }
 
     @Override
-    public Permission permission(ActorImport file) {
+    public Permission permission(OrganisationImport file) {
         return organisations.permission();
     }
 
     @Override
-    public None execute(ActorImport file) {
+    public None execute(OrganisationImport file) {
         table.lock(file.id());
-        ActorImport locked = imports.get(file.id());
-        ActorImports.mustBeOpen(locked);
+        OrganisationImport locked = imports.get(file.id());
+        OrganisationImportTable.mustBeOpen(locked);
         table.drop(locked.id());
         files.delete(locked.file());
         return None.NONE;

@@ -1,7 +1,7 @@
 package org.hito.organisation.sheet;
 
 import java.util.UUID;
-import org.hito.organisation.register.ActorFacts;
+import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.ChainLink;
 import org.hito.organisation.register.Organisation;
@@ -19,7 +19,7 @@ public record EnrolmentChoice(
     Organisation complete(Organisation it) {
         return it.kind() != ActorKind.FIRM
                 ? it
-                : it.learning(new ActorFacts(
+                : it.completedWith(new OrganisationFacts(
                         it.name(),
                         null,
                         chainLink,
@@ -28,6 +28,6 @@ public record EnrolmentChoice(
                         municipality,
                         null,
                         null,
-                        ActorFacts.ticked(constituted)));
+                        OrganisationFacts.ticked(constituted)));
     }
 }

@@ -15,7 +15,7 @@ import org.hito.annulment.batch.ImportBatches;
 import org.hito.annulment.batch.ImportItem;
 import org.hito.organisation.correction.ImportedOrganisations;
 import org.hito.organisation.register.Organisation;
-import org.hito.organisation.register.RegisterBatch;
+import org.hito.organisation.register.OrganisationBatches;
 import org.hito.platform.PageOf;
 import org.hito.platform.StateMoved;
 import org.hito.platform.TaxId;
@@ -30,17 +30,17 @@ import org.springframework.stereotype.Component;
 @Component
 public class FileCorrections {
 
-    private final ActorImports imports;
+    private final OrganisationImportTable imports;
     private final ImportTable table;
-    private final RegisterBatch register;
+    private final OrganisationBatches register;
     private final RegisterExport export;
     private final ImportedOrganisations imported;
     private final ImportBatches batches;
 
     FileCorrections(
-            ActorImports imports,
+            OrganisationImportTable imports,
             ImportTable table,
-            RegisterBatch register,
+            OrganisationBatches register,
             RegisterExport export,
             ImportedOrganisations imported,
             ImportBatches batches) {
@@ -65,7 +65,7 @@ public class FileCorrections {
 
     /** @param columns the columns to apply; all if it is omitted */
     @Schema(name = "Taken")
-    public record Taken(int line, @Nullable Set<Column> columns) {
+    public record SelectedCorrection(int line, @Nullable Set<Column> columns) {
 
         boolean holds(Column column) {
             return columns == null || columns.contains(column);
@@ -73,7 +73,7 @@ public class FileCorrections {
     }
 
     /** In the order of the file. */
-    public PageOf<Corrected> of(ActorImport read, @Nullable String after, int limit) {
+    public PageOf<Corrected> of(OrganisationImport read, @Nullable String after, int limit) {
         PageOf<ImportLine> lines = imports.correcting(read, after, limit);
         Map<UUID, Organisation> registered = registered(lines.items());
         List<Corrected> shown = new ArrayList<>();
@@ -88,23 +88,23 @@ public class FileCorrections {
     }
 
     /** @param taken null to apply all corrections in the file */
-    ActorImport take(UUID id, @Nullable List<Taken> taken) {
+    OrganisationImport apply(UUID id, @Nullable List<SelectedCorrection> taken) {
         register.lock();
         table.lock(id);
-        Map<Integer, Taken> asked = taken == null
+        Map<Integer, SelectedCorrection> asked = taken == null
                 ? Map.of()
                 : taken.stream()
                         .filter(Objects::nonNull)
-                        .collect(Collectors.toMap(Taken::line, it -> it, (one, other) -> one));
+                        .collect(Collectors.toMap(SelectedCorrection::line, it -> it, (one, other) -> one));
         UUID batch = batches.open(ImportRecords.KIND, null, imports.get(id).fileName())
                 .id();
         AtomicBoolean found = new AtomicBoolean();
-        table.inBatches(id, ImportTable.Which.CORRECTING, some -> {
+        table.inBatches(id, ImportTable.LineFilter.CORRECTING, some -> {
             List<ImportLine> lines = some.stream()
                     .filter(it -> taken == null || asked.containsKey(it.number()))
                     .toList();
             batches.add(batch, correct(lines, asked));
-            table.corrected(id, lines.stream().map(ImportLine::number).toList());
+            table.markCorrected(id, lines.stream().map(ImportLine::number).toList());
             found.compareAndSet(false, !lines.isEmpty());
         });
         if (!found.get()) {
@@ -114,12 +114,12 @@ public class FileCorrections {
         return imports.get(id);
     }
 
-    private List<ImportItem> correct(List<ImportLine> lines, Map<Integer, Taken> asked) {
+    private List<ImportItem> correct(List<ImportLine> lines, Map<Integer, SelectedCorrection> asked) {
         Map<UUID, Organisation> registered = registered(lines);
         List<ImportItem> items = new ArrayList<>();
         for (ImportLine line : lines) {
             Organisation before = registered.get(correction(line).organisation());
-            Taken of = asked.get(line.number());
+            SelectedCorrection of = asked.get(line.number());
             Organisation after = before == null ? null : correction(line).of(before, it -> of == null || of.holds(it));
             if (before != null && after != null && !after.equals(before)) {
                 items.add(correct(before, after));

@@ -18,10 +18,10 @@ final class GridSchema implements ImportSchema {
 
     static final String CHAIN_LINK = "chainLink";
 
-    private final SheetWords words;
+    private final OrganisationSheetLabels words;
     private final ImportTarget target;
 
-    GridSchema(FormField list, SheetWords words) {
+    GridSchema(FormField list, OrganisationSheetLabels words) {
         this.words = words;
         List<FormField> fields = FormField.flatten(list.children());
         List<String> keys = fields.stream().map(FormField::key).toList();

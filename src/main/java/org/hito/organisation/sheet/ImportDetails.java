@@ -53,7 +53,7 @@ public class ImportDetails {
         this.people = people;
     }
 
-    public Summary summary(ActorImport file, List<ImportEnrolment.Candidate> candidates) {
+    public Summary summary(OrganisationImport file, List<ImportEnrolment.Candidate> candidates) {
         DetailTable.Counts counts = details.counts(file.id());
         List<DetailTable.Person> reachable = details.people(
                 file.id(),
@@ -79,9 +79,9 @@ public class ImportDetails {
     }
 
     /** Returns a page of the activity codes that the import will replace, in file order. */
-    public PageOf<ReplacedCodes> replacedCodes(ActorImport file, @Nullable String after, int limit) {
+    public PageOf<ReplacedCodes> replacedCodes(OrganisationImport file, @Nullable String after, int limit) {
         List<ReplacedCodes> found = new ArrayList<>();
-        List<DetailTable.Row> rows = details.withCodes(file.id(), ActorImports.line(after));
+        List<DetailTable.Row> rows = details.withCodes(file.id(), OrganisationImportTable.line(after));
         while (!rows.isEmpty() && found.size() <= limit) {
             Map<UUID, ImportedActivities.CodeChange> changes = activities.changes(codes(rows));
             for (DetailTable.Row row : rows) {
@@ -96,23 +96,23 @@ public class ImportDetails {
     }
 
     /** Call it once the organisations are registered. */
-    void setCodes(ActorImport file, Consumer<List<ImportItem>> items) {
+    void setCodes(OrganisationImport file, Consumer<List<ImportItem>> items) {
         for (List<DetailTable.Row> rows = details.withCodes(file.id(), 0); !rows.isEmpty(); rows = next(file, rows)) {
             items.accept(activities.set(codes(rows)));
         }
     }
 
     /** Call it once the organisations have joined their initiative. */
-    List<ImportItem> recordContacts(ActorImport file, Consent consent) {
+    List<ImportItem> recordContacts(OrganisationImport file, Consent consent) {
         return contacts.record(candidates(details.people(file.id(), ownInitiatives(), List.of())), consent);
     }
 
     /** Deletes the contacts and activity codes that were stored for the preview, once the import is confirmed. */
-    void forget(ActorImport file) {
+    void deletePreviewData(OrganisationImport file) {
         details.delete(file.id());
     }
 
-    private List<DetailTable.Row> next(ActorImport file, List<DetailTable.Row> rows) {
+    private List<DetailTable.Row> next(OrganisationImport file, List<DetailTable.Row> rows) {
         return details.withCodes(file.id(), rows.get(rows.size() - 1).line());
     }
 

@@ -16,7 +16,7 @@ import org.hito.organisation.enrolment.ListEnrolment;
 import org.hito.organisation.correction.ImportedOrganisations;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.RegisterActorForm;
-import org.hito.organisation.register.RegisterBatch;
+import org.hito.organisation.register.OrganisationBatches;
 import org.hito.platform.BadInput;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -41,7 +41,7 @@ public class ImportEnrolment {
 
     private final ImportTable table;
     private final DetailTable details;
-    private final RegisterBatch register;
+    private final OrganisationBatches register;
     private final ListEnrolment enrolment;
     private final ImportedOrganisations imported;
     private final InitiativeAccess access;
@@ -49,7 +49,7 @@ public class ImportEnrolment {
     ImportEnrolment(
             ImportTable table,
             DetailTable details,
-            RegisterBatch register,
+            OrganisationBatches register,
             ListEnrolment enrolment,
             ImportedOrganisations imported,
             InitiativeAccess access) {
@@ -80,7 +80,7 @@ public class ImportEnrolment {
     }
 
     /** In the order of the file. Empty without an initiative, after the confirmation, and if the user may no longer enrol. */
-    public List<Candidate> candidates(ActorImport file) {
+    public List<Candidate> candidates(OrganisationImport file) {
         EnrolmentChoice choice = file.enrolment();
         if (choice == null
                 || !file.open()
@@ -91,7 +91,7 @@ public class ImportEnrolment {
         Map<UUID, Organisation> stored = register.current(
                 rows.stream().map(DetailTable.Row::organisation).toList());
         Map<Integer, RegisterActorForm> fresh =
-                table.lines(file.id(), ImportTable.Which.GOOD, 0, ListEnrolment.MAX_ORGANISATIONS).stream()
+                table.lines(file.id(), ImportTable.LineFilter.GOOD, 0, ListEnrolment.MAX_ORGANISATIONS).stream()
                         .collect(Collectors.toMap(ImportLine::number, it -> Objects.requireNonNull(it.facts())));
         Map<DetailTable.Row, Organisation> completed = new LinkedHashMap<>();
         Set<UUID> seen = new HashSet<>();

@@ -42,19 +42,19 @@ public record ImportLine(
                 : TaxId.read(known).map(TaxId.Typed::written).orElse(known);
     }
 
-    boolean good() {
+    boolean isValid() {
         return facts != null;
     }
 
-    ImportLine wrong(FieldError error) {
+    ImportLine withError(FieldError error) {
         return new ImportLine(number, name, null, List.of(error), null, correction);
     }
 
-    ImportLine like(String other) {
+    ImportLine withSimilar(String other) {
         return new ImportLine(number, name, facts, errors, other, correction, digitWorkedOut);
     }
 
-    ImportLine correcting(@Nullable Correction found) {
+    ImportLine withCorrection(@Nullable Correction found) {
         return new ImportLine(number, name, facts, errors, similar, found, digitWorkedOut);
     }
 

@@ -30,7 +30,7 @@ class ImportTable {
     static final int BATCH = 1_000;
 
     private static final String WORKED_OUT = "digitWorkedOut";
-    private static final Rows<ActorImport> IMPORT = Rows.of(ActorImport.class);
+    private static final Rows<OrganisationImport> IMPORT = Rows.of(OrganisationImport.class);
 
     private final JdbcClient jdbc;
     private final JsonMapper json;
@@ -41,7 +41,7 @@ class ImportTable {
     }
 
     /** Selects which rows of a file are read. */
-    enum Which {
+    enum LineFilter {
         ALL("true"),
         GOOD("errors IS NULL"),
         WRONG("errors IS NOT NULL"),
@@ -51,7 +51,7 @@ class ImportTable {
 
         private final String condition;
 
-        Which(String condition) {
+        LineFilter(String condition) {
             this.condition = condition;
         }
     }
@@ -68,7 +68,7 @@ class ImportTable {
     }
 
     /** Stores an uploaded file as a preview. No organisation is registered yet. */
-    void add(ActorImport read, UUID person) {
+    void add(OrganisationImport read, UUID person) {
         jdbc.sql(
                         """
                         INSERT INTO actor_import (id, person, file_name, sha256, at, status, file, columns, unused, kind, left_out, summary, unchanged)
@@ -123,8 +123,8 @@ class ImportTable {
                 .param("id", id)
                 .param("numbers", texts(lines, it -> String.valueOf(it.number())))
                 .param("names", texts(lines, ImportLine::name))
-                .param("facts", texts(lines, it -> it.good() ? facts(it) : null))
-                .param("errors", texts(lines, it -> it.good() ? null : json.writeValueAsString(it.errors())))
+                .param("facts", texts(lines, it -> it.isValid() ? facts(it) : null))
+                .param("errors", texts(lines, it -> it.isValid() ? null : json.writeValueAsString(it.errors())))
                 .param("similar", texts(lines, ImportLine::similar))
                 .param(
                         "corrections",
@@ -133,7 +133,7 @@ class ImportTable {
     }
 
     /** Marks as invalid the rows that were valid at upload but no longer are. */
-    void spoil(UUID id, List<ImportLine> wrong) {
+    void markInvalid(UUID id, List<ImportLine> wrong) {
         jdbc.sql("DELETE FROM actor_import_line WHERE import = :id AND line = ANY (:lines)")
                 .param("id", id)
                 .param("lines", wrong.stream().map(ImportLine::number).toArray(Integer[]::new))
@@ -143,14 +143,14 @@ class ImportTable {
             jdbc.sql("DELETE FROM " + table + " WHERE import = ? AND organisation = ANY (?)")
                     .param(id)
                     .param(wrong.stream()
-                            .map(it -> ActorImport.newOrganisation(id, it.number()))
+                            .map(it -> OrganisationImport.newOrganisation(id, it.number()))
                             .toArray(UUID[]::new))
                     .update();
         }
     }
 
     /** Counts these rows as unchanged, because their corrections have been applied to the register. */
-    void corrected(UUID id, List<Integer> lines) {
+    void markCorrected(UUID id, List<Integer> lines) {
         int done = jdbc.sql("DELETE FROM actor_import_line WHERE import = :id AND line = ANY (:lines)")
                 .param("id", id)
                 .param("lines", lines.toArray(Integer[]::new))
@@ -160,7 +160,7 @@ class ImportTable {
                 .update();
     }
 
-    Optional<ActorImport> find(UUID id, UUID person) {
+    Optional<OrganisationImport> find(UUID id, UUID person) {
         return jdbc.sql(
                         """
                         SELECT i.*, i.left_out AS left,
@@ -193,28 +193,28 @@ class ImportTable {
                 .optional();
     }
 
-    void confirmed(UUID id, int imported, Instant now) {
+    void markConfirmed(UUID id, int imported, Instant now) {
         jdbc.sql("UPDATE actor_import SET status = 'CONFIRMED', imported = ?, confirmed_at = ? WHERE id = ?")
                 .params(imported, Timestamp.from(now), id)
                 .update();
     }
 
-    List<ImportLine> lines(UUID id, Which which, int after, int limit) {
-        return lines(id, which, after, limit, new HashMap<>());
+    List<ImportLine> lines(UUID id, LineFilter lineFilter, int after, int limit) {
+        return lines(id, lineFilter, after, limit, new HashMap<>());
     }
 
     /** Reads the lines a batch at a time. Equal errors share their objects. */
-    void inBatches(UUID id, Which which, Consumer<List<ImportLine>> work) {
+    void inBatches(UUID id, LineFilter lineFilter, Consumer<List<ImportLine>> work) {
         Map<String, List<FieldError>> parsed = new HashMap<>();
-        List<ImportLine> batch = lines(id, which, 0, BATCH, parsed);
+        List<ImportLine> batch = lines(id, lineFilter, 0, BATCH, parsed);
         while (!batch.isEmpty()) {
             work.accept(batch);
-            batch = lines(id, which, batch.get(batch.size() - 1).number(), BATCH, parsed);
+            batch = lines(id, lineFilter, batch.get(batch.size() - 1).number(), BATCH, parsed);
         }
     }
 
-    private List<ImportLine> lines(UUID id, Which which, int after, int limit, Map<String, List<FieldError>> parsed) {
-        return jdbc.sql("SELECT * FROM actor_import_line WHERE import = ? AND line > ? AND " + which.condition
+    private List<ImportLine> lines(UUID id, LineFilter lineFilter, int after, int limit, Map<String, List<FieldError>> parsed) {
+        return jdbc.sql("SELECT * FROM actor_import_line WHERE import = ? AND line > ? AND " + lineFilter.condition
                         + " ORDER BY line LIMIT ?")
                 .params(id, after, limit)
                 .query((row, n) -> line(row, parsed))

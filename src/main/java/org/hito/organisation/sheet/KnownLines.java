@@ -8,7 +8,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.organisation.register.Organisation;
-import org.hito.organisation.register.RegisterBatch;
+import org.hito.organisation.register.OrganisationBatches;
 import org.hito.platform.PlainName;
 import org.hito.platform.TaxId;
 import org.hito.spreadsheet.table.Sheet;
@@ -22,10 +22,10 @@ import org.springframework.stereotype.Component;
 @Component
 class KnownLines {
 
-    private final RegisterBatch register;
-    private final SheetWords words;
+    private final OrganisationBatches register;
+    private final OrganisationSheetLabels words;
 
-    KnownLines(RegisterBatch register, SheetWords words) {
+    KnownLines(OrganisationBatches register, OrganisationSheetLabels words) {
         this.register = register;
         this.words = words;
     }
@@ -74,7 +74,7 @@ class KnownLines {
     private boolean sameLinks(List<String> links, String heading, Organisation known) {
         List<String> registered = known.chainLinks().stream().map(Enum::name).toList();
         return registered.containsAll(links)
-                && (links.containsAll(registered) || words.is(heading, SheetWords.Hint.ONE_LINK));
+                && (links.containsAll(registered) || words.is(heading, OrganisationSheetLabels.Hint.ONE_LINK));
     }
 
     private static String letters(String text) {

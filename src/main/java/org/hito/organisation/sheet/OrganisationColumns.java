@@ -21,11 +21,11 @@ public class OrganisationColumns {
     /** The keys of the answers that also apply to the next file with the same headings. */
     public static final Set<String> REMEMBERED = Set.of(TaxIdCells.OWNER);
 
-    private final SheetWords words;
-    private final HeadingWords topics;
+    private final OrganisationSheetLabels words;
+    private final HeadingKeywordMatcher topics;
     private final ImportTarget target;
 
-    OrganisationColumns(SheetWords words, HeadingWords topics, MessageSource texts) {
+    OrganisationColumns(OrganisationSheetLabels words, HeadingKeywordMatcher topics, MessageSource texts) {
         this.words = words;
         this.topics = topics;
         Vocabulary<String> headings = words.columns().map(Column::name);

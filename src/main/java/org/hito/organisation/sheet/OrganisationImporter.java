@@ -22,7 +22,7 @@ public class OrganisationImporter implements Importer {
 
     private final Imports flow;
     private final OrganisationSchema schema;
-    private final ReadActorFile reading;
+    private final ReadOrganisationFile reading;
     private final Organisations organisations;
     private final MessageSource texts;
     private final ImportEnrolment enrolment;
@@ -30,7 +30,7 @@ public class OrganisationImporter implements Importer {
     OrganisationImporter(
             Imports flow,
             OrganisationSchema schema,
-            ReadActorFile reading,
+            ReadOrganisationFile reading,
             Organisations organisations,
             MessageSource texts,
             ImportEnrolment enrolment) {
@@ -48,7 +48,7 @@ public class OrganisationImporter implements Importer {
      * @param kind of all rows, if no column has it
      * @param initiative the one that the organisations will join, or null
      */
-    public ActorImport read(UploadedFile file, Answers answers, @Nullable ActorKind kind, @Nullable UUID initiative) {
+    public OrganisationImport read(UploadedFile file, Answers answers, @Nullable ActorKind kind, @Nullable UUID initiative) {
         return flow.store(
                 this, initiative, List.of(file), answers.with(OrganisationSchema.KIND, kind), (upload, progress) -> {
                     upload.mapping().requireValid(texts);
@@ -68,7 +68,7 @@ public class OrganisationImporter implements Importer {
 
     @Override
     public ImportSchema authorisedSchema(@Nullable UUID scope) {
-        organisations.mustBeKept();
+        organisations.requireEditor();
         if (scope != null) {
             enrolment.authorised(scope);
         }

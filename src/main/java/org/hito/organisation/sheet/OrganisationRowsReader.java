@@ -41,10 +41,10 @@ public class OrganisationRowsReader {
     private static final String KIND = "kind";
 
     private final SheetReader reader;
-    private final SheetWords words;
+    private final OrganisationSheetLabels words;
     private final MessageSource messages;
 
-    OrganisationRowsReader(SheetReader reader, SheetWords words, MessageSource messages) {
+    OrganisationRowsReader(SheetReader reader, OrganisationSheetLabels words, MessageSource messages) {
         this.reader = reader;
         this.words = words;
         this.messages = messages;

@@ -27,10 +27,10 @@ class OrganisationSchema implements ImportSchema {
 
     static final String KIND = "kind";
 
-    private final SheetWords words;
+    private final OrganisationSheetLabels words;
     private final OrganisationColumns columns;
 
-    OrganisationSchema(SheetWords words, OrganisationColumns columns) {
+    OrganisationSchema(OrganisationSheetLabels words, OrganisationColumns columns) {
         this.words = words;
         this.columns = columns;
     }
@@ -46,7 +46,7 @@ class OrganisationSchema implements ImportSchema {
         if (startsAtDataRow(sheet)) {
             sheet = workbook.sheet(row -> 0, sheet.name(), headingRow);
         }
-        return sheet.withoutNotes(it -> words.is(it, SheetWords.Hint.ERRORS));
+        return sheet.withoutNotes(it -> words.is(it, OrganisationSheetLabels.Hint.ERRORS));
     }
 
     /**

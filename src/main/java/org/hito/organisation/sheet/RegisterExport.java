@@ -16,7 +16,7 @@ import org.hito.organisation.register.ChainLink;
 import org.hito.organisation.register.FirmSize;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.Organisations;
-import org.hito.organisation.register.RegisterFilter;
+import org.hito.organisation.register.OrganisationFilter;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.platform.web.Csv;
@@ -39,17 +39,17 @@ public class RegisterExport {
     private static final int WIDE = 44;
 
     private final Organisations organisations;
-    private final SheetWords words;
+    private final OrganisationSheetLabels words;
     private final MessageSource texts;
 
-    RegisterExport(Organisations organisations, SheetWords words, MessageSource texts) {
+    RegisterExport(Organisations organisations, OrganisationSheetLabels words, MessageSource texts) {
         this.organisations = organisations;
         this.words = words;
         this.texts = texts;
     }
 
     /** Writes all organisations that match the filter and that the user may see. */
-    public void write(SheetFormat format, RegisterFilter filter, Locale locale, OutputStream to) throws IOException {
+    public void write(SheetFormat format, OrganisationFilter filter, Locale locale, OutputStream to) throws IOException {
         write(format, locale, to, filter);
     }
 
@@ -58,7 +58,7 @@ public class RegisterExport {
         write(format, locale, to, null);
     }
 
-    private void write(SheetFormat format, Locale locale, OutputStream to, @Nullable RegisterFilter filter)
+    private void write(SheetFormat format, Locale locale, OutputStream to, @Nullable OrganisationFilter filter)
             throws IOException {
         if (format == SheetFormat.CSV) {
             Writer out = new OutputStreamWriter(to, StandardCharsets.UTF_8);
@@ -104,7 +104,7 @@ public class RegisterExport {
         }
     }
 
-    private Iterable<Organisation> found(@Nullable RegisterFilter filter) {
+    private Iterable<Organisation> found(@Nullable OrganisationFilter filter) {
         return filter == null
                 ? List.of()
                 : PageOf.all(after -> organisations.page(filter, after, PageLimit.MAX))::iterator;

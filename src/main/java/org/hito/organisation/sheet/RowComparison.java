@@ -24,10 +24,10 @@ final class RowComparison {
 
     private final UUID file;
     private final Columns columns;
-    private final LineCheck check;
+    private final OrganisationRowValidator check;
     private final KnownLines known;
-    private final FoundCorrections corrections;
-    private final Clashes clashes;
+    private final CorrectionFinder corrections;
+    private final DuplicateLineFinder duplicateLineFinder;
     private final Set<UUID> registered = new HashSet<>();
 
     /** The organisation of each name and tax id so far. Null unless the file names people, of whom a firm can have several. */
@@ -36,17 +36,17 @@ final class RowComparison {
     RowComparison(
             UUID file,
             Columns columns,
-            LineCheck check,
+            OrganisationRowValidator check,
             KnownLines known,
-            FoundCorrections corrections,
-            Clashes clashes,
+            CorrectionFinder corrections,
+            DuplicateLineFinder duplicateLineFinder,
             boolean namesPeople) {
         this.file = file;
         this.columns = columns;
         this.check = check;
         this.known = known;
         this.corrections = corrections;
-        this.clashes = clashes;
+        this.duplicateLineFinder = duplicateLineFinder;
         this.earlier = namesPeople ? new HashMap<>() : null;
     }
 
@@ -83,7 +83,7 @@ final class RowComparison {
 
     private boolean isRepeated(ImportLine line, Map<String, Integer> firstRows) {
         return earlier != null
-                && line.good()
+                && line.isValid()
                 && (earlier.containsKey(identity(line))
                         || firstRows.putIfAbsent(identity(line), line.number()) != null);
     }
@@ -96,16 +96,16 @@ final class RowComparison {
 
     /** Marks corrections, conflicts and similar names, and drops the lines that change nothing. */
     private List<ImportLine> compare(List<ImportLine> checked, Map<Integer, UUID> organisations) {
-        FoundCorrections.Found found = corrections.in(checked, columns.has(Column.KIND), registered);
+        CorrectionFinder.Found found = corrections.in(checked, columns.has(Column.KIND), registered);
         organisations.putAll(found.same());
         found.lines().forEach((line, it) -> organisations.put(line, it.organisation()));
-        List<ImportLine> lines = clashes.alike(clashes.found(checked.stream()
+        List<ImportLine> lines = duplicateLineFinder.markSimilar(duplicateLineFinder.markDuplicates(checked.stream()
                 .filter(it -> !found.same().containsKey(it.number()))
-                .map(it -> it.correcting(found.lines().get(it.number())))
+                .map(it -> it.withCorrection(found.lines().get(it.number())))
                 .toList()));
         lines.stream()
-                .filter(ImportLine::good)
-                .forEach(it -> organisations.put(it.number(), ActorImport.newOrganisation(file, it.number())));
+                .filter(ImportLine::isValid)
+                .forEach(it -> organisations.put(it.number(), OrganisationImport.newOrganisation(file, it.number())));
         return new ArrayList<>(lines);
     }
 }

@@ -11,10 +11,10 @@ import org.hito.finance.contribution.InKindMeasure;
 import org.hito.finance.contribution.PledgeTerms;
 import org.hito.finance.contribution.Valuation;
 import org.hito.finance.ledger.Spendings;
-import org.hito.organisation.register.ActorFacts;
-import org.hito.organisation.register.ActorRegister;
-import org.hito.organisation.register.ClusterActor;
-import org.hito.organisation.register.RegisteredActor;
+import org.hito.organisation.register.OrganisationFacts;
+import org.hito.organisation.register.ParticipantRegister;
+import org.hito.organisation.register.ClusterParticipant;
+import org.hito.organisation.register.RegisteredParticipant;
 import org.hito.project.register.Project;
 import org.hito.project.register.PromisedContribution;
 import org.springframework.stereotype.Component;
@@ -31,10 +31,10 @@ public class ProjectFunding {
     private static final String FORM = "formulate-project";
     public static final String CURRENCY = Spendings.CURRENCY;
 
-    private final ActorRegister register;
+    private final ParticipantRegister register;
     private final Contributions contributions;
 
-    ProjectFunding(ActorRegister register, Contributions contributions) {
+    ProjectFunding(ParticipantRegister register, Contributions contributions) {
         this.register = register;
         this.contributions = contributions;
     }
@@ -42,20 +42,20 @@ public class ProjectFunding {
     @Transactional(propagation = Propagation.MANDATORY)
     public void stand(Project project) {
         UUID initiative = project.initiative();
-        register.tell(
+        register.register(
                 initiative,
                 project.partners().stream()
-                        .map(it -> ActorFacts.named(it.name(), it.kind()))
+                        .map(it -> OrganisationFacts.named(it.name(), it.kind()))
                         .toList());
         register.contributors(
                 initiative,
                 project.contributions().stream()
-                        .map(it -> ActorFacts.named(it.contributor(), it.kind()))
+                        .map(it -> OrganisationFacts.named(it.contributor(), it.kind()))
                         .toList());
         Map<String, UUID> organisations = register.of(initiative).stream()
                 .collect(Collectors.toMap(
-                        it -> ClusterActor.normalised(it.actor().name()),
-                        RegisteredActor::organisation,
+                        it -> ClusterParticipant.normalised(it.actor().name()),
+                        RegisteredParticipant::organisation,
                         (one, same) -> one));
         contributions.syncWithForm(
                 initiative,
@@ -64,7 +64,7 @@ public class ProjectFunding {
                 project.contributions().stream()
                         .map(it -> promise(
                                 it,
-                                Objects.requireNonNull(organisations.get(ClusterActor.normalised(it.contributor())))))
+                                Objects.requireNonNull(organisations.get(ClusterParticipant.normalised(it.contributor())))))
                         .toList());
     }
 

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
-import org.hito.organisation.register.AboutOrganisation;
+import org.hito.organisation.register.OrganisationProfileSource;
 import org.hito.organisation.register.Organisation;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Rows;
@@ -20,7 +20,7 @@ import org.springframework.stereotype.Component;
 /** Lists an organisation's projects and their partners on its page, limited to those whose work the user may read. */
 @Component
 @Order(2)
-class ProjectsOfFirm implements AboutOrganisation {
+class ProjectsOfFirm implements OrganisationProfileSource {
 
     private record Shared(UUID id, String name, List<String> others, Instant since) {}
 
@@ -63,7 +63,7 @@ class ProjectsOfFirm implements AboutOrganisation {
                                 String.valueOf(shared.size()), text("project.of-firm.number", shared.size()))),
                         shared.stream()
                                 .flatMap(it -> it.others().stream())
-                                .map(it -> new Other(null, it))
+                                .map(it -> new RelatedOrganisation(null, it))
                                 .toList()));
     }
 

@@ -14,8 +14,8 @@ import org.hito.finance.totals.FundingOfInitiative;
 import org.hito.operation.year.VisibleYears;
 import org.hito.operation.year.OperatingYear;
 import org.hito.organisation.register.ActorKind;
-import org.hito.organisation.register.ActorRegister;
-import org.hito.organisation.register.RegisteredActor;
+import org.hito.organisation.register.ParticipantRegister;
+import org.hito.organisation.register.RegisteredParticipant;
 import org.hito.platform.CommunityCalendar;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectStage;
@@ -34,7 +34,7 @@ import org.springframework.stereotype.Component;
 @Component
 public class KnownFigures {
 
-    private final ActorRegister actors;
+    private final ParticipantRegister actors;
     private final Projects projects;
     private final FundingOfInitiative funding;
     private final VisibleYears years;
@@ -42,7 +42,7 @@ public class KnownFigures {
     private final CommunityCalendar calendar;
 
     KnownFigures(
-            ActorRegister actors,
+            ParticipantRegister actors,
             Projects projects,
             FundingOfInitiative funding,
             VisibleYears years,
@@ -85,7 +85,7 @@ public class KnownFigures {
     private List<Participants> participants(UUID initiative) {
         return counted(
                 actors.of(initiative).stream()
-                        .filter(RegisteredActor::takesPart)
+                        .filter(RegisteredParticipant::takesPart)
                         .map(it -> it.actor().kind())
                         .filter(Objects::nonNull)
                         .map(ActorKind::group)

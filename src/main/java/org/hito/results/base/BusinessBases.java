@@ -15,7 +15,7 @@ import org.hito.initiative.TeamAccess;
 import org.hito.organisation.enrolment.Participation;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.Organisations;
-import org.hito.organisation.register.RegisteredActor;
+import org.hito.organisation.register.RegisteredParticipant;
 import org.hito.platform.NotFound;
 import org.hito.platform.Rows;
 import org.hito.platform.TaxId;
@@ -111,7 +111,7 @@ public class BusinessBases implements SubjectLoader<RegisterExtract> {
 
     List<Organisation> participants(UUID initiative) {
         return organisations.known(participation.firms(initiative).stream()
-                .map(RegisteredActor::organisation)
+                .map(RegisteredParticipant::organisation)
                 .collect(Collectors.toSet()));
     }
 

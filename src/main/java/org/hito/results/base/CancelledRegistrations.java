@@ -3,7 +3,7 @@ package org.hito.results.base;
 import java.time.LocalDate;
 import java.util.List;
 import org.hito.initiative.InitiativeAccess;
-import org.hito.organisation.register.AboutOrganisation;
+import org.hito.organisation.register.OrganisationProfileSource;
 import org.hito.organisation.register.Organisation;
 import org.hito.platform.TaxId;
 import org.hito.platform.web.Moments;
@@ -14,7 +14,7 @@ import org.springframework.stereotype.Component;
 
 /** Warns the team and auditors, on a participant's page, that an initiative's newest extract shows it as cancelled. */
 @Component
-class CancelledRegistrations implements AboutOrganisation {
+class CancelledRegistrations implements OrganisationProfileSource {
 
     private final JdbcClient jdbc;
     private final InitiativeAccess access;

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.hito.organisation.register.Organisation;
-import org.hito.organisation.register.RegisterBatch;
+import org.hito.organisation.register.OrganisationBatches;
 import org.hito.platform.PlainName;
 import org.hito.platform.TaxId;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +15,7 @@ final class FirmLookup {
     private final Map<String, Organisation> byTaxId = new HashMap<>();
     private final Map<String, Organisation> byName = new HashMap<>();
 
-    FirmLookup(List<SheetValue> values, RegisterBatch register) {
+    FirmLookup(List<SheetValue> values, OrganisationBatches register) {
         List<ValueCell> cells = values.stream()
                 .map(SheetValue::cell)
                 .filter(ValueCell::isOfFirm)

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.hito.form.FieldError;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.Organisation;
-import org.hito.organisation.register.RegisterBatch;
+import org.hito.organisation.register.OrganisationBatches;
 import org.hito.platform.PlainName;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.measurement.Measurement;
@@ -42,10 +42,10 @@ class MeasurementCheck {
 
     private final RecordMeasurement record;
     private final Measurements measurements;
-    private final RegisterBatch register;
+    private final OrganisationBatches register;
     private final MessageSource texts;
 
-    MeasurementCheck(RecordMeasurement record, Measurements measurements, RegisterBatch register, MessageSource texts) {
+    MeasurementCheck(RecordMeasurement record, Measurements measurements, OrganisationBatches register, MessageSource texts) {
         this.record = record;
         this.measurements = measurements;
         this.register = register;

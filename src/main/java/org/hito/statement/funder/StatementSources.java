@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.initiative.InitiativeAccess;
-import org.hito.organisation.register.Plain;
+import org.hito.organisation.register.NormalisedNumbers;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
 import org.hito.platform.Rows;
@@ -43,7 +43,7 @@ class StatementSources {
                                     row.getInt("number"),
                                     Gate.valueOf(row.getString("gate")),
                                     calendar.dayOf(row.getTimestamp("at").toInstant()),
-                                    Plain.number(row.getBigDecimal("released"))));
+                                    NormalisedNumbers.number(row.getBigDecimal("released"))));
                 });
         return found;
     }

@@ -15,7 +15,7 @@ import org.hito.council.rule.CouncilRule;
 import org.hito.council.rule.Outcome;
 import org.hito.council.rule.Vote;
 import org.hito.initiative.Phase;
-import org.hito.organisation.merge.MergeActors;
+import org.hito.organisation.merge.OrganisationMerger;
 import org.hito.organisation.register.ActorKind;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
@@ -38,7 +38,7 @@ class RecusalTest {
     Community community;
 
     @Autowired
-    MergeActors merge;
+    OrganisationMerger merge;
 
     @Autowired
     JdbcClient jdbc;

@@ -24,7 +24,7 @@ import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.form.FieldError;
 import org.hito.identity.Tokens;
-import org.hito.organisation.merge.MergeActors;
+import org.hito.organisation.merge.OrganisationMerger;
 import org.hito.organisation.register.ActorKind;
 import org.hito.platform.BadInput;
 import org.hito.platform.StateMoved;
@@ -75,7 +75,7 @@ class AdviserFirmsTest {
     MockMvc mvc;
 
     @Autowired
-    MergeActors merge;
+    OrganisationMerger merge;
 
     @Autowired
     JdbcClient jdbc;

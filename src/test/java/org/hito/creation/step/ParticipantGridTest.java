@@ -11,9 +11,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
-import org.hito.organisation.register.ActorFacts;
-import org.hito.organisation.register.ActorRegister;
-import org.hito.organisation.register.RegisteredActor;
+import org.hito.organisation.register.OrganisationFacts;
+import org.hito.organisation.register.ParticipantRegister;
+import org.hito.organisation.register.RegisteredParticipant;
 import org.hito.organisation.register.Standing;
 import org.hito.testing.Answer;
 import org.hito.testing.Api;
@@ -36,7 +36,7 @@ class ParticipantGridTest {
     CreationScene scene;
 
     @Autowired
-    ActorRegister register;
+    ParticipantRegister register;
 
     @Autowired
     MockMvc mvc;
@@ -91,9 +91,9 @@ class ParticipantGridTest {
         scene.as(
                 stage.director(),
                 () -> scene.inTransaction(() -> {
-                    register.tell(
+                    register.register(
                             stage.initiative(),
-                            List.of(new ActorFacts(firm, null, null, null, null, null, null, null, true)));
+                            List.of(new OrganisationFacts(firm, null, null, null, null, null, null, null, true)));
                     return firm;
                 }));
 
@@ -179,7 +179,7 @@ class ParticipantGridTest {
 
     private List<Standing> standings() {
         return register.of(stage.initiative()).stream()
-                .map(RegisteredActor::standing)
+                .map(RegisteredParticipant::standing)
                 .toList();
     }
 

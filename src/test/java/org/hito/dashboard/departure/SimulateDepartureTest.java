@@ -37,7 +37,7 @@ import org.hito.finance.contribution.PledgeTerms;
 import org.hito.finance.contribution.WithdrawContribution;
 import org.hito.initiative.Phase;
 import org.hito.organisation.register.ActorKind;
-import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.NotFound;
 import org.hito.testing.Community;
@@ -74,7 +74,7 @@ class SimulateDepartureTest {
     Commands commands;
 
     @Autowired
-    ActorRegister register;
+    ParticipantRegister register;
 
     @Autowired
     JdbcClient jdbc;

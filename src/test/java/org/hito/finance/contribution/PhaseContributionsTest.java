@@ -10,9 +10,9 @@ import java.util.UUID;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.finance.ledger.Movement;
-import org.hito.organisation.register.ActorFacts;
+import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.ActorKind;
-import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.Commitment;
 import org.hito.organisation.register.CommitmentKind;
 import org.hito.testing.Api;
@@ -45,7 +45,7 @@ class PhaseContributionsTest {
     ResourcePlans plans;
 
     @Autowired
-    ActorRegister register;
+    ParticipantRegister register;
 
     @Autowired
     MoveContribution movements;
@@ -185,7 +185,7 @@ class PhaseContributionsTest {
     @Test
     void money_of_phase_one_is_a_promise_until_phase_three_records_it() {
         scene.inTransaction(() -> {
-            register.tell(stage.initiative(), List.of(ActorFacts.named("Alcaldía", ActorKind.PUBLIC_LOCAL)));
+            register.register(stage.initiative(), List.of(OrganisationFacts.named("Alcaldía", ActorKind.PUBLIC_LOCAL)));
             return true;
         });
         committed(
@@ -211,11 +211,11 @@ class PhaseContributionsTest {
     void a_project_knows_whether_a_firm_contributes() {
         UUID project = UUID.randomUUID();
         scene.inTransaction(() -> {
-            register.tell(
+            register.register(
                     stage.initiative(),
                     List.of(
-                            ActorFacts.named("Empresa", ActorKind.FIRM),
-                            ActorFacts.named("Universidad", ActorKind.ACADEMIA)));
+                            OrganisationFacts.named("Empresa", ActorKind.FIRM),
+                            OrganisationFacts.named("Universidad", ActorKind.ACADEMIA)));
             return true;
         });
         stand(project, "Universidad");

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
-import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.KnownFirm;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
@@ -35,7 +35,7 @@ class AnchorFirmsTest {
     CreationScene scene;
 
     @Autowired
-    ActorRegister register;
+    ParticipantRegister register;
 
     @Autowired
     TransactionTemplate transaction;
@@ -81,8 +81,8 @@ class AnchorFirmsTest {
 
     private String firm(Stage stage, String name) {
         String all = name + " " + UUID.randomUUID();
-        transaction.executeWithoutResult(status -> register.tell(stage.initiative(), List.of(KnownFirm.named(all))));
-        return register.meant(stage.initiative(), all).orElseThrow().toString();
+        transaction.executeWithoutResult(status -> register.register(stage.initiative(), List.of(KnownFirm.named(all))));
+        return register.resolve(stage.initiative(), all).orElseThrow().toString();
     }
 
     private static String pulls(String anchor, String... rows) {

@@ -13,9 +13,9 @@ import org.camunda.bpm.engine.ManagementService;
 import org.camunda.bpm.engine.RuntimeService;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
-import org.hito.organisation.register.ActorFacts;
+import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.ActorKind;
-import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;
@@ -54,7 +54,7 @@ class ChangedFirmEventsTest extends HonestActs {
     CreationScene scene;
 
     @Autowired
-    ActorRegister register;
+    ParticipantRegister register;
 
     @Autowired
     CommunityCalendar calendar;
@@ -338,8 +338,8 @@ class ChangedFirmEventsTest extends HonestActs {
 
     private String firm(String name) {
         transaction.executeWithoutResult(
-                status -> register.tell(stage.initiative(), List.of(ActorFacts.named(name, ActorKind.FIRM))));
-        return register.meant(stage.initiative(), name).orElseThrow().toString();
+                status -> register.register(stage.initiative(), List.of(OrganisationFacts.named(name, ActorKind.FIRM))));
+        return register.resolve(stage.initiative(), name).orElseThrow().toString();
     }
 
     private String send(int status, MockHttpServletRequestBuilder request, @Nullable String json) {

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
-import org.hito.organisation.register.ActorFacts;
+import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.ActorKind;
-import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.ChainLink;
 import org.hito.platform.CommunityCalendar;
 import org.hito.testing.Answer;
@@ -47,7 +47,7 @@ class FirmEventsTest extends HonestActs {
     CreationScene scene;
 
     @Autowired
-    ActorRegister register;
+    ParticipantRegister register;
 
     @Autowired
     CommunityCalendar calendar;
@@ -205,10 +205,10 @@ class FirmEventsTest extends HonestActs {
     }
 
     private String firm(String name, ChainLink link) {
-        transaction.executeWithoutResult(status -> register.tell(
+        transaction.executeWithoutResult(status -> register.register(
                 stage.initiative(),
-                List.of(new ActorFacts(name, ActorKind.FIRM, link, null, null, null, null, null, null))));
-        return register.meant(stage.initiative(), name).orElseThrow().toString();
+                List.of(new OrganisationFacts(name, ActorKind.FIRM, link, null, null, null, null, null, null))));
+        return register.resolve(stage.initiative(), name).orElseThrow().toString();
     }
 
     private String send(int status, MockHttpServletRequestBuilder request, @Nullable String json) {

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
-import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.KnownFirm;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
@@ -35,7 +35,7 @@ class MarketsTest {
     CreationScene scene;
 
     @Autowired
-    ActorRegister register;
+    ParticipantRegister register;
 
     @Autowired
     TransactionTemplate transaction;
@@ -44,8 +44,8 @@ class MarketsTest {
     void the_last_step_of_a_firm_in_a_market_tells_where_it_stands() {
         Stage stage = scene.registered();
         String name = "Café " + UUID.randomUUID();
-        transaction.executeWithoutResult(status -> register.tell(stage.initiative(), List.of(KnownFirm.named(name))));
-        String firm = register.meant(stage.initiative(), name).orElseThrow().toString();
+        transaction.executeWithoutResult(status -> register.register(stage.initiative(), List.of(KnownFirm.named(name))));
+        String firm = register.resolve(stage.initiative(), name).orElseThrow().toString();
         String all = "/api/initiatives/" + stage.initiative() + "/markets";
         String blank =
                 send(200, stage.director(), get("/api/forms/record-market-step?about=" + stage.initiative()), null);

@@ -10,9 +10,9 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
-import org.hito.organisation.register.ActorFacts;
+import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.ActorKind;
-import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.platform.CommunityCalendar;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
@@ -40,7 +40,7 @@ class NeedsTest {
     CreationScene scene;
 
     @Autowired
-    ActorRegister register;
+    ParticipantRegister register;
 
     @Autowired
     CommunityCalendar calendar;
@@ -173,8 +173,8 @@ class NeedsTest {
 
     private String firm(Stage stage, String name) {
         transaction.executeWithoutResult(
-                status -> register.tell(stage.initiative(), List.of(ActorFacts.named(name, ActorKind.FIRM))));
-        return register.meant(stage.initiative(), name).orElseThrow().toString();
+                status -> register.register(stage.initiative(), List.of(OrganisationFacts.named(name, ActorKind.FIRM))));
+        return register.resolve(stage.initiative(), name).orElseThrow().toString();
     }
 
     private static String needs(String firm, String what, String source) {

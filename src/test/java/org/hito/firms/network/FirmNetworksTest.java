@@ -12,7 +12,7 @@ import org.hito.audit.Forgeries;
 import org.hito.audit.RecordCheck;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
-import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.KnownFirm;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
@@ -47,7 +47,7 @@ class FirmNetworksTest {
     CreationScene scene;
 
     @Autowired
-    ActorRegister register;
+    ParticipantRegister register;
 
     @Autowired
     TransactionTemplate transaction;
@@ -177,8 +177,8 @@ class FirmNetworksTest {
 
     private String firm(Stage stage) {
         String name = "Telares " + UUID.randomUUID();
-        transaction.executeWithoutResult(status -> register.tell(stage.initiative(), List.of(KnownFirm.named(name))));
-        return register.meant(stage.initiative(), name).orElseThrow().toString();
+        transaction.executeWithoutResult(status -> register.register(stage.initiative(), List.of(KnownFirm.named(name))));
+        return register.resolve(stage.initiative(), name).orElseThrow().toString();
     }
 
     private static String founded(String... firms) {

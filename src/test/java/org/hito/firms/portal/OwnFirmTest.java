@@ -12,7 +12,7 @@ import java.util.UUID;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.identity.People;
-import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.Commitment;
 import org.hito.organisation.register.CommitmentKind;
 import org.hito.organisation.register.KnownFirm;
@@ -50,7 +50,7 @@ class OwnFirmTest {
     CreationScene scene;
 
     @Autowired
-    ActorRegister register;
+    ParticipantRegister register;
 
     @Autowired
     Organisations organisations;
@@ -78,8 +78,8 @@ class OwnFirmTest {
     }
 
     private String firm(String name) {
-        transaction.executeWithoutResult(status -> register.tell(stage.initiative(), List.of(KnownFirm.named(name))));
-        return register.meant(stage.initiative(), name).orElseThrow().toString();
+        transaction.executeWithoutResult(status -> register.register(stage.initiative(), List.of(KnownFirm.named(name))));
+        return register.resolve(stage.initiative(), name).orElseThrow().toString();
     }
 
     private String contact(String purpose) {

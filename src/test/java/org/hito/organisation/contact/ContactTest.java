@@ -14,9 +14,9 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.SealedValues;
 import org.hito.audit.AuditLogVerifier;
 import org.hito.creation.phase.CreationScene;
-import org.hito.organisation.register.ActorFacts;
+import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.ActorKind;
-import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.testing.Answer;
 import org.hito.testing.Api;
 import org.hito.testing.As;
@@ -47,7 +47,7 @@ class ContactTest {
     Community community;
 
     @Autowired
-    ActorRegister register;
+    ParticipantRegister register;
 
     @Autowired
     AuditLogVerifier verifier;
@@ -271,9 +271,9 @@ class ContactTest {
         community.as(
                 stage.director(),
                 () -> community.inTransaction(() -> {
-                    register.tell(
+                    register.register(
                             stage.initiative(),
-                            List.of(new ActorFacts(name, ActorKind.FIRM, null, null, null, null, contact, null, null)));
+                            List.of(new OrganisationFacts(name, ActorKind.FIRM, null, null, null, null, contact, null, null)));
                     return name;
                 }));
         List<String> ids =

@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
-import org.hito.organisation.register.ActorFacts;
+import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.ActorKind;
-import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.ChainLink;
 import org.hito.organisation.register.FirmSize;
 import org.hito.platform.TaxId;
@@ -50,10 +50,10 @@ class AdmissionTest {
     CreationScene scene;
 
     @Autowired
-    ActorRegister register;
+    ParticipantRegister register;
 
     @Autowired
-    EarlierFirms earlier;
+    EligibilityBackfill earlier;
 
     @Autowired
     JdbcClient jdbc;
@@ -249,9 +249,9 @@ class AdmissionTest {
         scene.as(
                 stage.director(),
                 () -> scene.inTransaction(() -> {
-                    register.tell(
+                    register.register(
                             stage.initiative(),
-                            List.of(new ActorFacts(
+                            List.of(new OrganisationFacts(
                                     name,
                                     ActorKind.FIRM,
                                     ChainLink.MACHINERY,

@@ -13,9 +13,9 @@ import java.util.stream.Collectors;
 import org.camunda.bpm.engine.RepositoryService;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
-import org.hito.organisation.register.ActorFacts;
+import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.ActorKind;
-import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.ChainLink;
 import org.hito.organisation.register.FirmSize;
 import org.hito.platform.TaxId;
@@ -41,7 +41,7 @@ class RegionChangesTest extends HonestActs {
     CreationScene scene;
 
     @Autowired
-    ActorRegister register;
+    ParticipantRegister register;
 
     @Autowired
     RepositoryService engine;
@@ -170,7 +170,7 @@ class RegionChangesTest extends HonestActs {
     }
 
     private void name(Stage stage, String municipality) {
-        ActorFacts firm = new ActorFacts(
+        OrganisationFacts firm = new OrganisationFacts(
                 "Telares de " + municipality,
                 ActorKind.FIRM,
                 ChainLink.MACHINERY,
@@ -183,7 +183,7 @@ class RegionChangesTest extends HonestActs {
         scene.as(
                 stage.director(),
                 () -> scene.inTransaction(() -> {
-                    register.tell(stage.initiative(), List.of(firm));
+                    register.register(stage.initiative(), List.of(firm));
                     return firm;
                 }));
     }

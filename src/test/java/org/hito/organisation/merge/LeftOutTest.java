@@ -8,7 +8,7 @@ import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.RecordCheck;
 import org.hito.creation.phase.CreationScene;
-import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.Commitment;
 import org.hito.organisation.register.CommitmentKind;
 import org.hito.testing.HitoTest;
@@ -25,10 +25,10 @@ class LeftOutTest {
     CreationScene scene;
 
     @Autowired
-    ActorRegister register;
+    ParticipantRegister register;
 
     @Autowired
-    NamedWrongly wrong;
+    OrganisationNameCorrector wrong;
 
     @Autowired
     RecordCheck records;
@@ -49,7 +49,7 @@ class LeftOutTest {
                     List.of(new Commitment(
                             name, CommitmentKind.MONEY, "Un aporte", null, BigDecimal.TEN, "COP", "Ana", null)));
             register.commitments(initiative, List.of());
-            wrong.correct(initiative, new NamedWrongly.Name(name, null, true, false), "No participa");
+            wrong.correct(initiative, new OrganisationNameCorrector.Name(name, null, true, false), "No participa");
         });
         assertThat(jdbc.queryForObject("SELECT count(*) FROM actor WHERE name = ?", Integer.class, name))
                 .isZero();

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
-import org.hito.organisation.register.ActorFacts;
+import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.Organisations;
 import org.hito.platform.TaxId;
@@ -267,9 +267,9 @@ class OrganisationWebTest {
     void what_forms_of_initiatives_name_is_registered_once_and_learns() {
         String name = "Cámara " + UUID.randomUUID();
         UUID first =
-                transaction.execute(status -> organisations.named(ActorFacts.named(name, null), UUID.randomUUID()));
+                transaction.execute(status -> organisations.named(OrganisationFacts.named(name, null), UUID.randomUUID()));
         UUID again = transaction.execute(status -> organisations.named(
-                ActorFacts.named(name.toUpperCase(), ActorKind.SUPPORT_PRIVATE), UUID.randomUUID()));
+                OrganisationFacts.named(name.toUpperCase(), ActorKind.SUPPORT_PRIVATE), UUID.randomUUID()));
 
         assertThat(again).isEqualTo(first);
         String told = send(200, "director", get("/api/actors/" + first), null);
@@ -288,7 +288,7 @@ class OrganisationWebTest {
     }
 
     private @Nullable UUID named(String name) {
-        return transaction.execute(status -> organisations.named(ActorFacts.named(name, null), UUID.randomUUID()));
+        return transaction.execute(status -> organisations.named(OrganisationFacts.named(name, null), UUID.randomUUID()));
     }
 
     private List<String> found(String person, String words) {

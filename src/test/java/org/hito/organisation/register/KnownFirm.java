@@ -9,7 +9,7 @@ public final class KnownFirm {
 
     private KnownFirm() {}
 
-    public static ActorFacts named(String name) {
-        return new ActorFacts(name, ActorKind.FIRM, ChainLink.MACHINERY, null, null, "Bello", null, null, true);
+    public static OrganisationFacts named(String name) {
+        return new OrganisationFacts(name, ActorKind.FIRM, ChainLink.MACHINERY, null, null, "Bello", null, null, true);
     }
 }

@@ -38,7 +38,7 @@ class FilesAsSavedTest {
     private static final Locale SPANISH = Locale.forLanguageTag("es");
 
     @Autowired
-    SheetWords words;
+    OrganisationSheetLabels words;
 
     @Autowired
     OrganisationSchema schema;
@@ -216,7 +216,7 @@ class FilesAsSavedTest {
     private ImportLine check(String text, ActorKind kind) {
         MappedSheet mapped = map(text, kind).sheet();
         Columns columns = Columns.of(mapped, proposals.taxIds(mapped));
-        return new LineCheck(forms.latest("register-actor").schema(), columns, words, json)
+        return new OrganisationRowValidator(forms.latest("register-actor").schema(), columns, words, json)
                 .check(columns.lines().get(0));
     }
 

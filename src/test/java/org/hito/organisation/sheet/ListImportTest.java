@@ -378,7 +378,7 @@ class ListImportTest {
 
     private List<ImportLine> ready(JsonNode read) {
         return beans.getBean(ImportTable.class)
-                .lines(UUID.fromString(read.path("id").asString()), ImportTable.Which.GOOD, 0, 10);
+                .lines(UUID.fromString(read.path("id").asString()), ImportTable.LineFilter.GOOD, 0, 10);
     }
 
     private String codes(String firm) {

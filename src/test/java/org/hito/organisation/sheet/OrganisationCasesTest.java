@@ -139,7 +139,7 @@ class OrganisationCasesTest {
     }
 
     private List<RegisterActorForm> ready(JsonNode read) {
-        return table.lines(UUID.fromString(read.path("id").asString()), ImportTable.Which.GOOD, 0, 10).stream()
+        return table.lines(UUID.fromString(read.path("id").asString()), ImportTable.LineFilter.GOOD, 0, 10).stream()
                 .map(ImportLine::facts)
                 .toList();
     }

@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
-import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.KnownFirm;
 import org.hito.platform.TaxId;
 import org.hito.testing.Answer;
@@ -49,7 +49,7 @@ class BusinessBaseTest {
     CreationScene scene;
 
     @Autowired
-    ActorRegister register;
+    ParticipantRegister register;
 
     private final int nit = NITS.incrementAndGet();
     private final int closingNit = NITS.incrementAndGet();
@@ -289,7 +289,7 @@ class BusinessBaseTest {
                 "/actors",
                 "'name':'%s','taxId':'%s',%s".formatted(name, new TaxId(String.valueOf(taxId)), KnownFirm.JSON));
         return scene.inTransaction(() -> {
-            register.tell(stage.initiative(), List.of(KnownFirm.named(name)));
+            register.register(stage.initiative(), List.of(KnownFirm.named(name)));
             return created.path("id").asString();
         });
     }

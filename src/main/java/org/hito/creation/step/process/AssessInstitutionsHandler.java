@@ -1,8 +1,8 @@
 package org.hito.creation.step.process;
 
 import java.util.Map;
-import org.hito.organisation.register.ActorFacts;
-import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.OrganisationFacts;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
@@ -11,9 +11,9 @@ import org.springframework.stereotype.Component;
 @Component
 class AssessInstitutionsHandler implements FormHandler<AssessInstitutionsForm> {
 
-    private final ActorRegister register;
+    private final ParticipantRegister register;
 
-    AssessInstitutionsHandler(ActorRegister register) {
+    AssessInstitutionsHandler(ParticipantRegister register) {
         this.register = register;
     }
 
@@ -24,10 +24,10 @@ class AssessInstitutionsHandler implements FormHandler<AssessInstitutionsForm> {
 
     @Override
     public Map<String, Object> submitted(TaskFacts task, AssessInstitutionsForm form) {
-        register.tell(
+        register.register(
                 task.initiativeId(),
                 form.institutions().stream()
-                        .map(row -> ActorFacts.named(row.name(), row.kind()))
+                        .map(row -> OrganisationFacts.named(row.name(), row.kind()))
                         .toList());
         return Map.of();
     }

@@ -1,8 +1,8 @@
 package org.hito.creation.step.process;
 
 import java.util.Map;
-import org.hito.organisation.register.ActorFacts;
-import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.OrganisationFacts;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
@@ -11,9 +11,9 @@ import org.springframework.stereotype.Component;
 @Component
 class IdentifyActorsHandler implements FormHandler<IdentifyActorsForm> {
 
-    private final ActorRegister register;
+    private final ParticipantRegister register;
 
-    IdentifyActorsHandler(ActorRegister register) {
+    IdentifyActorsHandler(ParticipantRegister register) {
         this.register = register;
     }
 
@@ -24,10 +24,10 @@ class IdentifyActorsHandler implements FormHandler<IdentifyActorsForm> {
 
     @Override
     public Map<String, Object> submitted(TaskFacts task, IdentifyActorsForm form) {
-        register.tell(
+        register.register(
                 task.initiativeId(),
                 form.actors().stream()
-                        .map(row -> new ActorFacts(
+                        .map(row -> new OrganisationFacts(
                                 row.name(),
                                 row.kind(),
                                 row.chainLink(),
@@ -36,7 +36,7 @@ class IdentifyActorsHandler implements FormHandler<IdentifyActorsForm> {
                                 row.municipality(),
                                 null,
                                 row.whyKey(),
-                                ActorFacts.ticked(row.constituted())))
+                                OrganisationFacts.ticked(row.constituted())))
                         .toList());
         return Map.of();
     }

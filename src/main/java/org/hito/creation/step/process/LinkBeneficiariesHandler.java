@@ -2,9 +2,9 @@ package org.hito.creation.step.process;
 
 import java.util.Map;
 import java.util.stream.Stream;
-import org.hito.organisation.register.ActorFacts;
+import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.ActorKind;
-import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
@@ -13,10 +13,10 @@ import org.springframework.stereotype.Component;
 @Component
 class LinkBeneficiariesHandler implements FormHandler<LinkBeneficiariesForm> {
 
-    private final ActorRegister register;
+    private final ParticipantRegister register;
     private final NeedsOfForms needs;
 
-    LinkBeneficiariesHandler(ActorRegister register, NeedsOfForms needs) {
+    LinkBeneficiariesHandler(ParticipantRegister register, NeedsOfForms needs) {
         this.register = register;
         this.needs = needs;
     }
@@ -28,8 +28,8 @@ class LinkBeneficiariesHandler implements FormHandler<LinkBeneficiariesForm> {
 
     @Override
     public Map<String, Object> submitted(TaskFacts task, LinkBeneficiariesForm form) {
-        Stream<ActorFacts> firms = form.beneficiaries().stream()
-                .map(row -> new ActorFacts(
+        Stream<OrganisationFacts> firms = form.beneficiaries().stream()
+                .map(row -> new OrganisationFacts(
                         row.name(),
                         ActorKind.FIRM,
                         row.chainLink(),
@@ -38,13 +38,13 @@ class LinkBeneficiariesHandler implements FormHandler<LinkBeneficiariesForm> {
                         row.municipality(),
                         null,
                         null,
-                        ActorFacts.ticked(row.constituted())));
-        Stream<ActorFacts> others = form.actors() == null
+                        OrganisationFacts.ticked(row.constituted())));
+        Stream<OrganisationFacts> others = form.actors() == null
                 ? Stream.empty()
                 : form.actors().stream()
-                        .map(row -> new ActorFacts(
+                        .map(row -> new OrganisationFacts(
                                 row.name(), row.kind(), null, null, null, row.municipality(), null, null, null));
-        register.tell(task.initiativeId(), Stream.concat(firms, others).toList());
+        register.register(task.initiativeId(), Stream.concat(firms, others).toList());
         needs.of(task.initiativeId(), form);
         return Map.of();
     }

@@ -8,7 +8,7 @@ import org.hito.firms.portal.OwnFirm;
 import org.hito.firms.question.FirmQuestionKind;
 import org.hito.firms.question.FirmQuestion;
 import org.hito.identity.OpenToFirms;
-import org.hito.organisation.register.AboutOrganisation.Section;
+import org.hito.organisation.register.OrganisationProfileSource.Section;
 import org.hito.organisation.register.Organisation;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestMapping;

@@ -116,7 +116,7 @@ class FirmCallTasks implements TaskScopes, TaskSubjects, TaskAside {
 
     /** Describes whether the firm can be mailed now. A contact who consented after the task was created is named. */
     private String mailStatus(FirmQuestion it) {
-        if (!mail.leaves()) {
+        if (!mail.canSend()) {
             return text("business.call.mails.none");
         }
         return contacts.of(it.firm().id(), it.about().purpose())

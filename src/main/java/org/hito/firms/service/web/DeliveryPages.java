@@ -7,7 +7,7 @@ import org.hito.firms.service.Services;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.Organisations;
-import org.hito.organisation.register.RegisterFilter;
+import org.hito.organisation.register.OrganisationFilter;
 import org.hito.platform.Ids;
 import org.hito.platform.PageOf;
 import org.hito.platform.past.TodayOnly;
@@ -76,7 +76,7 @@ class DeliveryPages {
         }
         model.addAttribute("service", service);
         model.addAttribute("q", q);
-        PageOf<Organisation> firms = organisations.page(new RegisterFilter(q, ActorKind.FIRM), after, FIRMS);
+        PageOf<Organisation> firms = organisations.page(new OrganisationFilter(q, ActorKind.FIRM), after, FIRMS);
         model.addAttribute("page", firms);
         model.addAttribute("served", deliver.served(service));
         model.addAttribute(

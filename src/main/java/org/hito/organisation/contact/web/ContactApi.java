@@ -37,7 +37,7 @@ class ContactApi {
     @Operation(
             summary = "List an organisation's contacts with their consent, oldest first",
             description = "The names of contacts who withdrew their consent are hidden.")
-    PageOf<ContactJson.Told> list(
+    PageOf<ContactJson.ContactResponse> list(
             @PathVariable String id,
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {
@@ -53,7 +53,7 @@ class ContactApi {
 
     @GetMapping("/api/contacts/{id}")
     @Operation(summary = "Read a contact person")
-    ContactJson.Told contact(@PathVariable String id) {
+    ContactJson.ContactResponse contact(@PathVariable String id) {
         return json.view(contacts.get(of(id)));
     }
 

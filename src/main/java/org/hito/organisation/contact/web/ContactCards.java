@@ -14,7 +14,7 @@ import org.springframework.stereotype.Component;
 public class ContactCards {
 
     /** @param earlier names that were entered before consent was required */
-    public record Cards(List<ContactJson.Told> items, List<String> earlier, boolean mayInvite) {}
+    public record Cards(List<ContactJson.ContactResponse> items, List<String> earlier, boolean mayInvite) {}
 
     private final Contacts contacts;
     private final InviteContact invite;
@@ -31,7 +31,7 @@ public class ContactCards {
         if (!contacts.seen(organisation)) {
             return Optional.empty();
         }
-        List<ContactJson.Told> items = json.views(contacts.of(organisation.id()).stream()
+        List<ContactJson.ContactResponse> items = json.views(contacts.of(organisation.id()).stream()
                 .sorted(Comparator.comparing(Contact::status))
                 .toList());
         return Optional.of(new Cards(

@@ -34,8 +34,8 @@ class ContactConsentPages {
 
     @GetMapping
     String read(@PathVariable String secret, HttpServletResponse response, Model model) {
-        Contact contact = links.behind(secret);
-        alone(response);
+        Contact contact = links.contactOf(secret);
+        addPrivacyHeaders(response);
         model.addAttribute("contact", contact);
         model.addAttribute("firm", organisations.name(contact.organisation()));
         model.addAttribute("consentText", texts.getMessage(contact.text(), LocaleContextHolder.getLocale()));
@@ -46,13 +46,13 @@ class ContactConsentPages {
     @NotACommand(value = NotACommand.Reason.SECRET_LINK, api = "POST /api/contacts/{id}/withdraw")
     @PostMapping("/stop")
     String stop(@PathVariable String secret, HttpServletResponse response) {
-        links.takeBack(secret);
-        alone(response);
+        links.withdraw(secret);
+        addPrivacyHeaders(response);
         return "redirect:/consents/{secret}";
     }
 
     /** The URL is a secret, so it must not be cached, indexed or sent as a referrer. */
-    private static void alone(HttpServletResponse response) {
+    private static void addPrivacyHeaders(HttpServletResponse response) {
         response.setHeader("Cache-Control", "no-store");
         response.setHeader("X-Robots-Tag", "noindex");
         response.setHeader("Referrer-Policy", "no-referrer");

@@ -23,7 +23,7 @@ import org.springframework.stereotype.Component;
 
 /** Maps contacts to their API representation. */
 @Component
-public class ContactJson implements ApiView<Contact, ContactJson.Told> {
+public class ContactJson implements ApiView<Contact, ContactJson.ContactResponse> {
 
     /**
      * @param person null once the consent is withdrawn or the person erased
@@ -31,7 +31,7 @@ public class ContactJson implements ApiView<Contact, ContactJson.Told> {
      * @param commitment the value in the audit log: the SHA-256 of a salt and the personal data
      */
     @Schema(name = "Told")
-    public record Told(
+    public record ContactResponse(
             UUID id,
             UUID organisation,
             Contact.Status status,
@@ -63,12 +63,12 @@ public class ContactJson implements ApiView<Contact, ContactJson.Told> {
     }
 
     @Override
-    public Told view(Contact contact) {
+    public ContactResponse view(Contact contact) {
         return views(List.of(contact)).get(0);
     }
 
     /** Reads the accounts that the contacts refer to in one statement. */
-    List<Told> views(List<Contact> contacts) {
+    List<ContactResponse> views(List<Contact> contacts) {
         List<UUID> ids = contacts.stream()
                 .flatMap(it -> Stream.concat(Stream.of(it.recordedBy()), Stream.ofNullable(it.account())))
                 .distinct()
@@ -77,8 +77,8 @@ public class ContactJson implements ApiView<Contact, ContactJson.Told> {
         return contacts.stream().map(it -> view(it, accounts)).toList();
     }
 
-    private Told view(Contact it, Map<UUID, PersonView> accounts) {
-        return new Told(
+    private ContactResponse view(Contact it, Map<UUID, PersonView> accounts) {
+        return new ContactResponse(
                 it.id(),
                 it.organisation(),
                 it.status(),

@@ -22,14 +22,14 @@ class DecideEnrolmentHandler implements FormHandler<DecideEnrolmentForm> {
 
     private final Enrolments enrolments;
     private final DecideEnrolment decide;
-    private final InitiativeWords words;
+    private final InitiativeLabels words;
     private final MessageSource texts;
     private final JsonMapper json;
 
     DecideEnrolmentHandler(
             Enrolments enrolments,
             DecideEnrolment decide,
-            InitiativeWords words,
+            InitiativeLabels words,
             MessageSource texts,
             JsonMapper json) {
         this.enrolments = enrolments;

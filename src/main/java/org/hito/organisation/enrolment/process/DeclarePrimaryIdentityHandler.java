@@ -18,11 +18,11 @@ class DeclarePrimaryIdentityHandler implements FormHandler<DeclarePrimaryIdentit
 
     private final Enrolments enrolments;
     private final DeclareIdentity declare;
-    private final InitiativeWords words;
+    private final InitiativeLabels words;
     private final JsonMapper json;
 
     DeclarePrimaryIdentityHandler(
-            Enrolments enrolments, DeclareIdentity declare, InitiativeWords words, JsonMapper json) {
+            Enrolments enrolments, DeclareIdentity declare, InitiativeLabels words, JsonMapper json) {
         this.enrolments = enrolments;
         this.declare = declare;
         this.words = words;

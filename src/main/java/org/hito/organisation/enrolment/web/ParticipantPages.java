@@ -16,8 +16,8 @@ import org.hito.organisation.enrolment.Enrolments;
 import org.hito.organisation.enrolment.ListEnrolment;
 import org.hito.organisation.enrolment.RequestEnrolment;
 import org.hito.organisation.register.ActorKind;
-import org.hito.organisation.register.ActorRegister;
-import org.hito.organisation.register.RegisteredActor;
+import org.hito.organisation.register.ParticipantRegister;
+import org.hito.organisation.register.RegisteredParticipant;
 import org.hito.platform.Ids;
 import org.hito.platform.list.Lists;
 import org.hito.platform.list.PageFilter;
@@ -35,9 +35,9 @@ class ParticipantPages {
     /** The firms and other organisations that take part, the open applications, and the remaining rows. */
     record Counts(long firms, long others, long pending, long outside) {
 
-        static Counts of(List<RegisteredActor> register, List<ParticipantRow> rows) {
+        static Counts of(List<RegisteredParticipant> register, List<ParticipantRow> rows) {
             Map<Boolean, Long> byIsFirm = register.stream()
-                    .filter(RegisteredActor::takesPart)
+                    .filter(RegisteredParticipant::takesPart)
                     .collect(Collectors.partitioningBy(
                             it -> it.actor().kind() == ActorKind.FIRM, Collectors.counting()));
             long firms = byIsFirm.getOrDefault(true, 0L);
@@ -49,7 +49,7 @@ class ParticipantPages {
         }
     }
 
-    private final ActorRegister register;
+    private final ParticipantRegister register;
     private final NewsSubscribers subscribers;
     private final Enrolments enrolments;
     private final EnrolmentViews views;
@@ -61,7 +61,7 @@ class ParticipantPages {
     private final ParticipantRegionSection region;
 
     ParticipantPages(
-            ActorRegister register,
+            ParticipantRegister register,
             NewsSubscribers subscribers,
             Enrolments enrolments,
             EnrolmentViews views,
@@ -114,7 +114,7 @@ class ParticipantPages {
     /** Returns the rows, and adds the rest of the page to the model. */
     private List<ParticipantRow> load(String id, Model model) {
         Initiative initiative = access.visible(Ids.ofInitiative(id));
-        List<RegisteredActor> registered = register.of(initiative.id());
+        List<RegisteredParticipant> registered = register.of(initiative.id());
         List<Enrolment> proposals = enrolments.of(initiative.id());
         InitiativeFrame frame = frames.of(initiative);
         model.addAttribute("initiative", frame);

@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 import org.hito.organisation.enrolment.EnrolmentStatus;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.ChainLink;
-import org.hito.organisation.register.ClusterActor;
-import org.hito.organisation.register.RegisteredActor;
+import org.hito.organisation.register.ClusterParticipant;
+import org.hito.organisation.register.RegisteredParticipant;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,20 +25,20 @@ record ParticipantRow(
         UUID organisation,
         String name,
         ParticipantStatus status,
-        @Nullable RegisteredActor registered,
+        @Nullable RegisteredParticipant registered,
         List<EnrolmentView> enrolments) {
 
     private static final Comparator<ParticipantRow> ORDER = Comparator.comparing(ParticipantRow::status)
             .thenComparing(it -> it.kind() != ActorKind.FIRM)
-            .thenComparing(it -> ClusterActor.normalised(it.name()));
+            .thenComparing(it -> ClusterParticipant.normalised(it.name()));
 
     /** @param enrolments newest first */
-    static List<ParticipantRow> merge(List<RegisteredActor> register, List<EnrolmentView> enrolments) {
+    static List<ParticipantRow> merge(List<RegisteredParticipant> register, List<EnrolmentView> enrolments) {
         Map<UUID, List<EnrolmentView>> byFirm = enrolments.stream()
                 .sorted(Comparator.comparing(it -> !it.living()))
                 .collect(Collectors.groupingBy(it -> it.firm().id()));
         List<ParticipantRow> rows = new ArrayList<>();
-        for (RegisteredActor it : register) {
+        for (RegisteredParticipant it : register) {
             List<EnrolmentView> own = byFirm.getOrDefault(it.organisation(), List.of());
             ParticipantStatus status = own.isEmpty() || it.takesPart()
                     ? ParticipantStatus.of(it.standing())
@@ -51,7 +51,7 @@ record ParticipantRow(
         return rows;
     }
 
-    private static ParticipantRow proposed(@Nullable RegisteredActor registered, List<EnrolmentView> enrolments) {
+    private static ParticipantRow proposed(@Nullable RegisteredParticipant registered, List<EnrolmentView> enrolments) {
         EnrolmentView current = enrolments.get(0);
         return new ParticipantRow(
                 current.firm().id(),

@@ -2,7 +2,7 @@ package org.hito.organisation.merge.web;
 
 import io.swagger.v3.oas.annotations.Operation;
 import java.util.List;
-import org.hito.organisation.merge.Duplicates;
+import org.hito.organisation.merge.DuplicateOrganisationFinder;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
@@ -12,17 +12,17 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/actors")
 class MergeApi {
 
-    record Pairs(List<Duplicates.Pair> items) {}
+    record Pairs(List<DuplicateOrganisationFinder.Pair> items) {}
 
-    private final Duplicates duplicates;
+    private final DuplicateOrganisationFinder duplicateOrganisationFinder;
 
-    MergeApi(Duplicates duplicates) {
-        this.duplicates = duplicates;
+    MergeApi(DuplicateOrganisationFinder duplicateOrganisationFinder) {
+        this.duplicateOrganisationFinder = duplicateOrganisationFinder;
     }
 
     @GetMapping("/duplicates")
     @Operation(summary = "List possible duplicate organisations, most similar first")
     Pairs duplicates() {
-        return new Pairs(duplicates.all());
+        return new Pairs(duplicateOrganisationFinder.all());
     }
 }

@@ -9,10 +9,10 @@ import org.hito.command.Target;
 import org.hito.form.FormInvalid;
 import org.hito.initiative.Initiatives;
 import org.hito.organisation.enrolment.MergeEnrolments;
-import org.hito.organisation.merge.Duplicates;
+import org.hito.organisation.merge.DuplicateOrganisationFinder;
 import org.hito.organisation.merge.MergeField;
 import org.hito.organisation.merge.MergeOrganisations;
-import org.hito.organisation.merge.SentMerge;
+import org.hito.organisation.merge.MergeRequest;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.Organisations;
 import org.hito.platform.AfterRequest;
@@ -37,19 +37,19 @@ class MergePages {
 
     private static final String FROM_OTHER = "other";
 
-    private final Duplicates duplicates;
+    private final DuplicateOrganisationFinder duplicateOrganisationFinder;
     private final Organisations organisations;
     private final MergeEnrolments enrolments;
     private final Initiatives initiatives;
     private final Commands commands;
 
     MergePages(
-            Duplicates duplicates,
+            DuplicateOrganisationFinder duplicateOrganisationFinder,
             Organisations organisations,
             MergeEnrolments enrolments,
             Initiatives initiatives,
             Commands commands) {
-        this.duplicates = duplicates;
+        this.duplicateOrganisationFinder = duplicateOrganisationFinder;
         this.organisations = organisations;
         this.enrolments = enrolments;
         this.initiatives = initiatives;
@@ -59,9 +59,9 @@ class MergePages {
     @TodayOnly
     @GetMapping("/duplicates")
     String duplicates(Model model) {
-        Duplicates.Progress progress = duplicates.compareSome();
+        DuplicateOrganisationFinder.Progress progress = duplicateOrganisationFinder.compareSome();
         model.addAttribute("progress", progress);
-        model.addAttribute("pairs", progress.waiting() > 0 ? List.of() : duplicates.pairs());
+        model.addAttribute("pairs", progress.waiting() > 0 ? List.of() : duplicateOrganisationFinder.pairs());
         return "organisation/duplicates";
     }
 
@@ -88,7 +88,7 @@ class MergePages {
             commands.run(
                     MergeOrganisations.class,
                     Target.of(Ids.of(id, "problem.actor-not-found")),
-                    new SentMerge(other, taken, typed.getFirst("primary"), typed.getFirst("grounds"), Map.of()));
+                    new MergeRequest(other, taken, typed.getFirst("primary"), typed.getFirst("grounds"), Map.of()));
             flash.addFlashAttribute("notice", "actor.merge.done");
             return "redirect:/actors/" + find(id).id();
         } catch (FormInvalid invalid) {
@@ -105,7 +105,7 @@ class MergePages {
 
     /** @param typed the input to show again after a rejection */
     private String compare(String id, String with, MultiValueMap<String, String> typed, Model model) {
-        organisations.mustBeKept();
+        organisations.requireEditor();
         Organisation one = find(id);
         Organisation other = find(with);
         model.addAttribute("one", one);

@@ -13,7 +13,7 @@ import org.hito.organisation.activity.OrganisationActivities;
 import org.hito.organisation.contact.web.ContactCards;
 import org.hito.organisation.overview.FirmProfile;
 import org.hito.organisation.overview.FirmProfiles;
-import org.hito.organisation.register.AboutOrganisation.Line;
+import org.hito.organisation.register.OrganisationProfileSource.Line;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.Organisations;
 import org.hito.organisation.register.RegisterOrganisation;
@@ -48,7 +48,7 @@ class FirmPage {
 
     private final Organisations organisations;
     private final FirmProfiles profiles;
-    private final GivenAndReceived givenAndReceived;
+    private final ContributionsAndServices contributionsAndServices;
     private final ContactCards contacts;
     private final Todos todos;
     private final OrganisationActivities activities;
@@ -60,7 +60,7 @@ class FirmPage {
     FirmPage(
             Organisations organisations,
             FirmProfiles profiles,
-            GivenAndReceived givenAndReceived,
+            ContributionsAndServices contributionsAndServices,
             ContactCards contacts,
             Todos todos,
             OrganisationActivities activities,
@@ -70,7 +70,7 @@ class FirmPage {
             FirmInitiativesSection initiatives) {
         this.organisations = organisations;
         this.profiles = profiles;
-        this.givenAndReceived = givenAndReceived;
+        this.contributionsAndServices = contributionsAndServices;
         this.contacts = contacts;
         this.todos = todos;
         this.activities = activities;
@@ -112,9 +112,9 @@ class FirmPage {
     }
 
     private void addTimeline(Organisation organisation, TimelineQuery query, Model model) {
-        PageOf<Line> given = givenAndReceived.gave(organisation.id(), query.gave());
-        PageOf<Line> received = givenAndReceived.got(organisation.id(), query.got());
-        FirmProfile profile = profiles.of(organisation, givenAndReceived.sections(given, received));
+        PageOf<Line> given = contributionsAndServices.contributions(organisation.id(), query.gave());
+        PageOf<Line> received = contributionsAndServices.receivedServices(organisation.id(), query.got());
+        FirmProfile profile = profiles.of(organisation, contributionsAndServices.sections(given, received));
         model.addAttribute("profile", profile);
         model.addAttribute("timeline", profile.page(query.kind(), query.after()));
         model.addAttribute("funder", !given.items().isEmpty());

@@ -6,9 +6,9 @@ import org.hito.command.None;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.FirmSize;
 import org.hito.organisation.register.Organisations;
-import org.hito.organisation.register.RegisterFilter;
+import org.hito.organisation.register.OrganisationFilter;
 import org.hito.organisation.register.RegisterOrganisation;
-import org.hito.organisation.register.web.AskedActors;
+import org.hito.organisation.register.web.OrganisationQuery;
 import org.hito.platform.PageLimit;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
@@ -33,11 +33,11 @@ class OrganisationPages {
 
     @GetMapping
     String list(
-            @ModelAttribute AskedActors asked,
+            @ModelAttribute OrganisationQuery asked,
             @RequestParam(required = false) @Nullable String called,
             @RequestParam(required = false) @Nullable String after,
             Model model) {
-        RegisterFilter filter = asked.filter();
+        OrganisationFilter filter = asked.filter();
         Organisations.Choices choices = organisations.choices(filter.initiative(), called);
         Optional<String> chosen = choices.initiatives().urlOfSingleMatch("/actors");
         if (chosen.isPresent()) {

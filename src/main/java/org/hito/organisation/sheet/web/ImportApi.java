@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.command.NotACommand;
 import org.hito.organisation.register.ActorKind;
-import org.hito.organisation.sheet.ActorImport;
-import org.hito.organisation.sheet.ActorImports;
+import org.hito.organisation.sheet.OrganisationImport;
+import org.hito.organisation.sheet.OrganisationImportTable;
 import org.hito.organisation.sheet.Column;
 import org.hito.organisation.sheet.FileCorrections;
 import org.hito.organisation.sheet.ImportDetails;
@@ -39,14 +39,14 @@ import org.springframework.web.multipart.MultipartFile;
 class ImportApi {
 
     private final OrganisationImporter importer;
-    private final ActorImports imports;
+    private final OrganisationImportTable imports;
     private final FileCorrections corrections;
     private final ImportJson json;
     private final ImportDetails details;
 
     ImportApi(
             OrganisationImporter importer,
-            ActorImports imports,
+            OrganisationImportTable imports,
             FileCorrections corrections,
             ImportJson json,
             ImportDetails details) {
@@ -80,7 +80,7 @@ class ImportApi {
                     @Nullable
                     UUID initiative,
             @ParameterObject ImportOptions options) {
-        ActorImport read =
+        OrganisationImport read =
                 importer.read(UploadedFile.of(file), options.toAnswers().withColumns(columns), kind, initiative);
         return ResponseEntity.created(URI.create("/api/actor-imports/" + read.id()))
                 .body(json.view(read));
@@ -92,7 +92,7 @@ class ImportApi {
             @PathVariable String id,
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {
-        ActorImport read = find(id);
+        OrganisationImport read = find(id);
         return json.of(read, after, limit == null ? PageLimit.MAX : PageLimit.of(limit));
     }
 
@@ -104,7 +104,7 @@ class ImportApi {
             @PathVariable String id,
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {
-        ActorImport read = find(id);
+        OrganisationImport read = find(id);
         return imports.similar(read, after, PageLimit.of(limit)).map(it -> json.line(read, it));
     }
 
@@ -129,7 +129,7 @@ class ImportApi {
         return details.replacedCodes(find(id), after, PageLimit.of(limit));
     }
 
-    private ActorImport find(String id) {
+    private OrganisationImport find(String id) {
         return imports.get(Ids.of(id, "problem.actor-import-not-found"));
     }
 }

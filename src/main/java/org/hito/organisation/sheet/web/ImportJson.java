@@ -15,8 +15,8 @@ import org.hito.form.FieldError;
 import org.hito.organisation.enrolment.Eligibility;
 import org.hito.organisation.enrolment.EnrolmentStatus;
 import org.hito.organisation.register.ActorKind;
-import org.hito.organisation.sheet.ActorImport;
-import org.hito.organisation.sheet.ActorImports;
+import org.hito.organisation.sheet.OrganisationImport;
+import org.hito.organisation.sheet.OrganisationImportTable;
 import org.hito.organisation.sheet.EnrolmentChoice;
 import org.hito.organisation.sheet.ImportDetails;
 import org.hito.organisation.sheet.ImportEnrolment;
@@ -36,7 +36,7 @@ import org.springframework.stereotype.Component;
 
 /** Builds the JSON for an uploaded file of organisations, with messages in the user's language. */
 @Component
-class ImportJson implements ApiView<ActorImport, ImportJson.Read> {
+class ImportJson implements ApiView<OrganisationImport, ImportJson.Read> {
 
     /**
      * @param status PREVIEWED until the valid rows are registered, then CONFIRMED
@@ -66,7 +66,7 @@ class ImportJson implements ApiView<ActorImport, ImportJson.Read> {
             String file,
             String sha256,
             OffsetDateTime at,
-            ActorImport.Status status,
+            OrganisationImport.Status status,
             List<TakenColumn> columns,
             List<String> unused,
             @Nullable ActorKind kind,
@@ -115,14 +115,14 @@ class ImportJson implements ApiView<ActorImport, ImportJson.Read> {
 
     private final MessageSource messages;
     private final CommunityCalendar calendar;
-    private final ActorImports imports;
+    private final OrganisationImportTable imports;
     private final ImportEnrolment enrolment;
     private final ImportDetails details;
 
     ImportJson(
             MessageSource messages,
             CommunityCalendar calendar,
-            ActorImports imports,
+            OrganisationImportTable imports,
             ImportEnrolment enrolment,
             ImportDetails details) {
         this.messages = messages;
@@ -133,11 +133,11 @@ class ImportJson implements ApiView<ActorImport, ImportJson.Read> {
     }
 
     @Override
-    public Read view(ActorImport file) {
+    public Read view(OrganisationImport file) {
         return of(file, null, PageLimit.MAX);
     }
 
-    Read of(ActorImport it, @Nullable String after, int limit) {
+    Read of(OrganisationImport it, @Nullable String after, int limit) {
         PageOf<ImportLine> wrong = imports.wrong(it, after, limit);
         List<ImportEnrolment.Candidate> candidates = enrolment.candidates(it);
         ImportDetails.Summary summary = details.summary(it, candidates);
@@ -190,8 +190,8 @@ class ImportJson implements ApiView<ActorImport, ImportJson.Read> {
     }
 
     /** A conflict names its other row or organisation. Many conflicts of a kind share a general message instead. */
-    List<ProblemGroup> problemGroups(ActorImport read) {
-        List<ImportLine> lines = read.bad() == read.corrections() ? List.of() : imports.toMend(read);
+    List<ProblemGroup> problemGroups(OrganisationImport read) {
+        List<ImportLine> lines = read.bad() == read.corrections() ? List.of() : imports.linesToFix(read);
         Map<String, List<FieldError>> variants = lines.stream()
                 .flatMap(it -> it.errors().stream())
                 .distinct()
@@ -212,7 +212,7 @@ class ImportJson implements ApiView<ActorImport, ImportJson.Read> {
                 .distinct()));
     }
 
-    Line line(ActorImport read, ImportLine it) {
+    Line line(OrganisationImport read, ImportLine it) {
         return new Line(
                 it.number(),
                 it.name(),
@@ -220,7 +220,7 @@ class ImportJson implements ApiView<ActorImport, ImportJson.Read> {
                 it.similar());
     }
 
-    private Error error(ActorImport read, FieldError it) {
+    private Error error(OrganisationImport read, FieldError it) {
         return new Error(
                 it.field(),
                 it.code(),

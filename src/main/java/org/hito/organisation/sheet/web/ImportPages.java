@@ -8,8 +8,8 @@ import org.hito.organisation.contact.ConsentWay;
 import org.hito.organisation.contact.ContactPurpose;
 import org.hito.organisation.register.ChainLink;
 import org.hito.organisation.register.Organisations;
-import org.hito.organisation.sheet.ActorImport;
-import org.hito.organisation.sheet.ActorImports;
+import org.hito.organisation.sheet.OrganisationImport;
+import org.hito.organisation.sheet.OrganisationImportTable;
 import org.hito.organisation.sheet.FileCorrections;
 import org.hito.organisation.sheet.ImportDetails;
 import org.hito.organisation.sheet.ImportEnrolment;
@@ -38,7 +38,7 @@ class ImportPages {
     private static final int SAMPLE = 5;
     private static final int SIMILAR = 50;
 
-    private final ActorImports imports;
+    private final OrganisationImportTable imports;
     private final FileCorrections corrections;
     private final Organisations organisations;
     private final ImportJson json;
@@ -48,7 +48,7 @@ class ImportPages {
     private final ImportDetails details;
 
     ImportPages(
-            ActorImports imports,
+            OrganisationImportTable imports,
             FileCorrections corrections,
             Organisations organisations,
             ImportJson json,
@@ -69,7 +69,7 @@ class ImportPages {
     @TodayOnly
     @GetMapping
     String bring(@RequestParam(required = false) @Nullable String initiative, Model model) {
-        organisations.mustBeKept();
+        organisations.requireEditor();
         UUID scope = scope(initiative);
         model.addAttribute("joined", scope == null ? null : enrolment.authorised(scope));
         model.addAttribute("uploadPath", importer.uploadPath(scope));
@@ -97,7 +97,7 @@ class ImportPages {
     @TodayOnly
     @GetMapping("/waiting/{id}")
     String columns(@PathVariable String id) {
-        organisations.mustBeKept();
+        organisations.requireEditor();
         return "redirect:" + Upload.columnsPath(of(id));
     }
 
@@ -108,7 +108,7 @@ class ImportPages {
             @RequestParam(required = false) @Nullable String correctionsAfter,
             @RequestParam(required = false) @Nullable String codesAfter,
             Model model) {
-        ActorImport read = imports.get(of(id));
+        OrganisationImport read = imports.get(of(id));
         model.addAttribute("read", read);
         model.addAttribute("problems", json.problemGroups(read));
         model.addAttribute("differences", corrections.of(read, correctionsAfter, PageLimit.DEFAULT));

@@ -6,10 +6,10 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Locale;
 import org.hito.organisation.register.Organisations;
-import org.hito.organisation.register.RegisterFilter;
-import org.hito.organisation.register.web.AskedActors;
-import org.hito.organisation.sheet.ActorImports;
-import org.hito.organisation.sheet.FileToMend;
+import org.hito.organisation.register.OrganisationFilter;
+import org.hito.organisation.register.web.OrganisationQuery;
+import org.hito.organisation.sheet.OrganisationImportTable;
+import org.hito.organisation.sheet.ImportErrorWorkbook;
 import org.hito.organisation.sheet.RegisterExport;
 import org.hito.organisation.sheet.SheetFormat;
 import org.hito.platform.Ids;
@@ -30,10 +30,10 @@ class SheetDownloads {
 
     private final Organisations organisations;
     private final RegisterExport export;
-    private final ActorImports imports;
-    private final FileToMend toMend;
+    private final OrganisationImportTable imports;
+    private final ImportErrorWorkbook toMend;
 
-    SheetDownloads(Organisations organisations, RegisterExport export, ActorImports imports, FileToMend toMend) {
+    SheetDownloads(Organisations organisations, RegisterExport export, OrganisationImportTable imports, ImportErrorWorkbook toMend) {
         this.organisations = organisations;
         this.export = export;
         this.imports = imports;
@@ -43,7 +43,7 @@ class SheetDownloads {
     @GetMapping({"/actors.csv", "/api/actors.csv"})
     @ExpensiveExport
     @Operation(summary = "Export organisations as a CSV file that can be imported again")
-    void csv(@ParameterObject @ModelAttribute AskedActors asked, Locale locale, HttpServletResponse response)
+    void csv(@ParameterObject @ModelAttribute OrganisationQuery asked, Locale locale, HttpServletResponse response)
             throws IOException {
         write(SheetFormat.CSV, asked, locale, response);
     }
@@ -51,7 +51,7 @@ class SheetDownloads {
     @GetMapping({"/actors.xlsx", "/api/actors.xlsx"})
     @ExpensiveExport
     @Operation(summary = "Export organisations as a workbook that can be imported again")
-    void xlsx(@ParameterObject @ModelAttribute AskedActors asked, Locale locale, HttpServletResponse response)
+    void xlsx(@ParameterObject @ModelAttribute OrganisationQuery asked, Locale locale, HttpServletResponse response)
             throws IOException {
         write(SheetFormat.XLSX, asked, locale, response);
     }
@@ -78,22 +78,22 @@ class SheetDownloads {
                     "Invalid cells are coloured, and the last column says how to fix them. Upload the corrected workbook again.")
     void toMend(@PathVariable String id, Locale locale, HttpServletResponse response) throws IOException {
         byte[] content = toMend.of(imports.get(Ids.of(id, "problem.actor-import-not-found")), locale);
-        begun(SheetFormat.XLSX, "to-mend", response).write(content);
+        startDownload(SheetFormat.XLSX, "to-mend", response).write(content);
     }
 
-    private void write(SheetFormat format, AskedActors asked, Locale locale, HttpServletResponse response)
+    private void write(SheetFormat format, OrganisationQuery asked, Locale locale, HttpServletResponse response)
             throws IOException {
-        RegisterFilter filter = asked.filter();
-        organisations.exported(extension(format), asked.told());
-        export.write(format, filter, locale, begun(format, "actors", response));
+        OrganisationFilter filter = asked.filter();
+        organisations.logExport(extension(format), asked.told());
+        export.write(format, filter, locale, startDownload(format, "actors", response));
     }
 
     private void template(SheetFormat format, Locale locale, HttpServletResponse response) throws IOException {
-        organisations.mustBeKept();
-        export.template(format, locale, begun(format, "template", response));
+        organisations.requireEditor();
+        export.template(format, locale, startDownload(format, "template", response));
     }
 
-    private static OutputStream begun(SheetFormat format, String name, HttpServletResponse response)
+    private static OutputStream startDownload(SheetFormat format, String name, HttpServletResponse response)
             throws IOException {
         response.setContentType(format.mediaType());
         response.setHeader("Content-Disposition", "attachment; filename=\"" + name + "." + extension(format) + "\"");

@@ -12,7 +12,7 @@ import org.hito.finance.ledger.Spending;
 import org.hito.finance.ledger.Spendings;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.organisation.register.Plain;
+import org.hito.organisation.register.NormalisedNumbers;
 import org.hito.platform.Ids;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.PageLimit;
@@ -61,7 +61,7 @@ class SpendingApi implements ApiView<Spending, SpendingApi.SpendingJson> {
             return new SpendingJson(
                     it.id(),
                     it.project(),
-                    Plain.number(it.amount()),
+                    NormalisedNumbers.number(it.amount()),
                     it.spentOn(),
                     it.concept(),
                     it.payee(),

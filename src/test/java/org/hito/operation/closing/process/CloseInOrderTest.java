@@ -16,7 +16,7 @@ import org.hito.finance.contribution.Contributions;
 import org.hito.finance.contribution.PledgeTerms;
 import org.hito.initiative.ClosureOutcome.Fate;
 import org.hito.operation.closing.process.CloseInOrderForm.Row;
-import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.Commitment;
 import org.hito.organisation.register.CommitmentKind;
 import org.hito.testing.Answer;
@@ -48,7 +48,7 @@ class CloseInOrderTest {
     CloseInOrderHandler handler;
 
     @Autowired
-    ActorRegister register;
+    ParticipantRegister register;
 
     @Autowired
     Contributions contributions;

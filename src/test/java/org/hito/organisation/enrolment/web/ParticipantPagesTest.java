@@ -12,9 +12,9 @@ import java.util.regex.Pattern;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
-import org.hito.organisation.register.ActorFacts;
+import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.ActorKind;
-import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.ChainLink;
 import org.hito.platform.TaxId;
 import org.hito.testing.Api;
@@ -42,7 +42,7 @@ class ParticipantPagesTest {
     CreationScene scene;
 
     @Autowired
-    ActorRegister register;
+    ParticipantRegister register;
 
     private final String suffix = " " + UUID.randomUUID();
     private final String taxId = new TaxId(String.valueOf(TAX_IDS.incrementAndGet())).toString();
@@ -56,7 +56,7 @@ class ParticipantPagesTest {
         api = new Api(mvc, as);
         stage = scene.registered();
         path = "/initiatives/" + stage.initiative();
-        List<ActorFacts> facts = List.of(
+        List<OrganisationFacts> facts = List.of(
                 organisation("Alcaldía", ActorKind.PUBLIC_LOCAL, false, null),
                 organisation("Botones", ActorKind.FIRM, false, null),
                 organisation("Hilos", ActorKind.FIRM, false, true),
@@ -64,7 +64,7 @@ class ParticipantPagesTest {
         scene.as(
                 stage.director(),
                 () -> scene.inTransaction(() -> {
-                    register.tell(stage.initiative(), facts);
+                    register.register(stage.initiative(), facts);
                     return facts;
                 }));
         submit(
@@ -94,7 +94,7 @@ class ParticipantPagesTest {
 
     @Test
     void showsTheMunicipalityThatTheDirectoryHasNow() {
-        UUID firm = register.meant(stage.initiative(), "Hilos" + suffix).orElseThrow();
+        UUID firm = register.resolve(stage.initiative(), "Hilos" + suffix).orElseThrow();
 
         api.call(
                 200,
@@ -141,8 +141,8 @@ class ParticipantPagesTest {
                 .doesNotContain(forTheTeam);
     }
 
-    private ActorFacts organisation(String name, ActorKind kind, boolean anchor, @Nullable Boolean constituted) {
-        return new ActorFacts(name + suffix, kind, ChainLink.MACHINERY, null, anchor, "Bello", null, null, constituted);
+    private OrganisationFacts organisation(String name, ActorKind kind, boolean anchor, @Nullable Boolean constituted) {
+        return new OrganisationFacts(name + suffix, kind, ChainLink.MACHINERY, null, anchor, "Bello", null, null, constituted);
     }
 
     private String propose() {

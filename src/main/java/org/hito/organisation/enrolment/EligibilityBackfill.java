@@ -1,0 +1,67 @@
+package org.hito.organisation.enrolment;
+
+import java.util.List;
+import org.hito.organisation.register.Organisation;
+import org.hito.organisation.register.Organisations;
+import org.hito.platform.Actor;
+import org.hito.platform.CurrentActor;
+import org.hito.workflow.engine.Decisions;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.context.event.EventListener;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/**
+ * At startup, checks firms that joined before forms applied the eligibility rules, once. A firm that fails keeps
+ * participating until the director decides.
+ */
+@Component
+class EligibilityBackfill {
+
+    private final AdmissionTable table;
+    private final EnrolmentAuditWriter auditLog;
+    private final Organisations organisations;
+    private final EligibilityRules eligibility;
+    private final CurrentActor currentActor;
+    private final TransactionTemplate transaction;
+
+    EligibilityBackfill(
+            AdmissionTable table,
+            EnrolmentAuditWriter auditLog,
+            Organisations organisations,
+            EligibilityRules eligibility,
+            CurrentActor currentActor,
+            TransactionTemplate transaction) {
+        this.table = table;
+        this.auditLog = auditLog;
+        this.organisations = organisations;
+        this.eligibility = eligibility;
+        this.currentActor = currentActor;
+        this.transaction = transaction;
+    }
+
+    @EventListener
+    void ready(ApplicationReadyEvent event) {
+        check();
+    }
+
+    void check() {
+        List<Enrolment> unchecked = table.unchecked();
+        if (!unchecked.isEmpty()) {
+            EligibilityRules.Current rules = eligibility.current();
+            currentActor.as(Actor.PROCESS, () -> {
+                unchecked.forEach(it -> transaction.executeWithoutResult(status -> check(it, rules)));
+                return unchecked;
+            });
+        }
+    }
+
+    private void check(Enrolment it, EligibilityRules.Current rules) {
+        Organisation firm = organisations.known(it.organisation());
+        var otherInitiatives = table.otherInitiatives(it.initiative(), List.of(firm.id())).get(firm.id());
+        Decisions.Evaluation evaluation = rules.evaluate(firm, it.chainLink(), otherInitiatives);
+        Enrolment checked = it.checked(Admission.reasons(evaluation, otherInitiatives), evaluation.reference());
+        table.storeVerdict(checked);
+        auditLog.judged(checked, evaluation);
+    }
+}

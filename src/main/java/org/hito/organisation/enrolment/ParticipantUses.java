@@ -1,0 +1,15 @@
+package org.hito.organisation.enrolment;
+
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+
+/** Finds the participants on which other records of their initiative depend. */
+public interface ParticipantUses {
+
+    /**
+     * @param removed those that would leave their initiative; the others would only lose their enrolment
+     * @return the ids of the participants that must stay
+     */
+    Set<UUID> used(List<ImportedParticipant> actors, Set<UUID> removed);
+}

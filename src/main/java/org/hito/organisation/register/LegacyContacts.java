@@ -1,0 +1,31 @@
+package org.hito.organisation.register;
+
+import java.util.List;
+import java.util.UUID;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/**
+ * The people whom the phase I form named before Hito recorded consent (Ley 1581/2012). They stay readable until they are
+ * erased. The contact package checks who may read or erase them.
+ */
+@Component
+public class LegacyContacts {
+
+    private final ParticipantTable store;
+
+    LegacyContacts(ParticipantTable store) {
+        this.store = store;
+    }
+
+    public List<String> of(UUID organisation) {
+        return store.earlierContacts(organisation);
+    }
+
+    /** Erases them and returns the number of initiatives in which one was named. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public int erase(UUID organisation) {
+        return store.eraseEarlierContacts(organisation);
+    }
+}

@@ -1,0 +1,329 @@
+package org.hito.organisation.register;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import org.hito.audit.AuditStream;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/**
+ * The register of an initiative's participants. It merges the data from forms by name, and writes every change to the audit
+ * log.
+ */
+@Component
+public class ParticipantRegister {
+
+    /** It is not known whether the organisation is a firm, so no rule was evaluated. */
+    public static final String KIND_UNKNOWN = "KIND_UNKNOWN";
+
+    private final ParticipantTable store;
+    private final Organisations organisations;
+    private final FormerNames formerNames;
+    private final AuditLog auditLog;
+    private final ApplicationEventPublisher events;
+
+    ParticipantRegister(
+            ParticipantTable store,
+            Organisations organisations,
+            FormerNames formerNames,
+            AuditLog auditLog,
+            ApplicationEventPublisher events) {
+        this.store = store;
+        this.organisations = organisations;
+        this.formerNames = formerNames;
+        this.auditLog = auditLog;
+        this.events = events;
+    }
+
+    /** Registers organisations as participants, or updates the data of existing ones. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void register(UUID initiative, Collection<OrganisationFacts> facts) {
+        ParticipantLookup participantLookup = locked(initiative);
+        join(
+                initiative,
+                participantLookup,
+                facts.stream().map(told -> merge(initiative, participantLookup, told)).toList());
+    }
+
+    /** The same for contributors, which do not become participants by contributing. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void contributors(UUID initiative, Collection<OrganisationFacts> facts) {
+        ParticipantLookup participantLookup = locked(initiative);
+        facts.forEach(told -> merge(initiative, participantLookup, told));
+    }
+
+    private void join(UUID initiative, ParticipantLookup participantLookup, Collection<ClusterParticipant> actors) {
+        if (actors.isEmpty()) {
+            return;
+        }
+        store.joined(actors.stream().map(ClusterParticipant::id).toList());
+        events.publishEvent(new ParticipantsNamed(
+                initiative,
+                actors.stream()
+                        .map(it -> new ParticipantsNamed.Named(
+                                Objects.requireNonNull(participantLookup.organisations.get(it.id())), it.chainLink()))
+                        .distinct()
+                        .toList()));
+    }
+
+    /** Replaces the initiative's commitments. Those that are no longer listed are dropped. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void commitments(UUID initiative, Collection<Commitment> commitments) {
+        ParticipantLookup participantLookup = locked(initiative);
+        Map<Commitment, UUID> before = store.commitments(initiative);
+        List<ClusterParticipant> joining = new ArrayList<>();
+        for (Commitment told : commitments) {
+            ClusterParticipant actor = merge(initiative, participantLookup, OrganisationFacts.named(told.actor(), null));
+            Commitment commitment = told.by(actor.name());
+            if (told.kind() != CommitmentKind.MONEY) {
+                joining.add(actor);
+            }
+            if (before.remove(commitment) == null) {
+                UUID id = store.add(initiative, actor.id(), commitment);
+                auditLog.record(entry(initiative, "actor.commitment-recorded", commitment.actor())
+                        .with("commitment", id.toString())
+                        .with("organisation", Objects.toString(participantLookup.organisations.get(actor.id()), null))
+                        .with("kind", commitment.kind().name())
+                        .with("description", commitment.description())
+                        .with("hours", commitment.hoursPerMonth())
+                        .with("amount", commitment.amount())
+                        .with("currency", commitment.currency())
+                        .with("signatory", commitment.signatory())
+                        .with("until", Objects.toString(commitment.until(), null)));
+            }
+        }
+        before.forEach((gone, id) -> {
+            store.dropCommitment(id);
+            auditLog.record(entry(initiative, "actor.commitment-dropped", gone.actor())
+                    .with("kind", gone.kind().name())
+                    .with("description", gone.description()));
+        });
+        join(initiative, participantLookup, joining);
+    }
+
+    /**
+     * An organisation's participation in an initiative.
+     *
+     * @param organisation its id in the community's directory
+     */
+    public record Part(UUID organisation, @Nullable ActorKind kind) {}
+
+    /** The participants that a form names, by name. New ones are registered. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public Map<String, Part> parts(UUID initiative, Collection<String> names) {
+        if (names.isEmpty()) {
+            return Map.of();
+        }
+        ParticipantLookup participantLookup = locked(initiative);
+        Map<String, ClusterParticipant> named = new HashMap<>();
+        names.forEach(name -> named.computeIfAbsent(name, it -> merge(initiative, participantLookup, OrganisationFacts.named(it, null))));
+        Map<UUID, UUID> ids = store.organisations(initiative);
+        Map<String, Part> parts = new HashMap<>();
+        named.forEach(
+                (name, actor) -> parts.put(name, new Part(Objects.requireNonNull(ids.get(actor.id())), actor.kind())));
+        return parts;
+    }
+
+    /** Resolves a current or former name to an organisation within an initiative. Registers nothing. */
+    public Optional<UUID> resolve(UUID initiative, String name) {
+        ParticipantLookup participantLookup = known(initiative);
+        String called = organisations.withTaxId(name).orElse(name);
+        return participantLookup.named(called).map(it -> participantLookup.organisations.get(it.id())).or(() -> organisations.resolve(called));
+    }
+
+    /** Adds a firm of the directory as a participant with this chain link. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void enrol(UUID initiative, Organisation firm, ChainLink link) {
+        ParticipantLookup participantLookup = locked(initiative);
+        ClusterParticipant before = participantLookup.of(firm.id()).orElse(null);
+        if (before != null) {
+            changed(initiative, before, before.with(facts(firm, link)));
+        }
+        store.joined(List.of((before == null ? insert(participantLookup, firm, link) : before).id()));
+    }
+
+    /**
+     * Adds registered organisations as participants. The eligibility rules decide about the firms. The data of existing
+     * participants do not change.
+     */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void add(UUID initiative, List<Organisation> joining, Function<Organisation, @Nullable ChainLink> link) {
+        ParticipantLookup participantLookup = locked(initiative);
+        store.joined(joining.stream()
+                .map(it -> participantLookup.of(it.id())
+                        .orElseGet(() -> insert(participantLookup, it, link.apply(it)))
+                        .id())
+                .toList());
+        events.publishEvent(new ParticipantsNamed(
+                initiative,
+                joining.stream()
+                        .map(it -> new ParticipantsNamed.Named(it.id(), link.apply(it)))
+                        .toList()));
+    }
+
+    private ClusterParticipant insert(ParticipantLookup participantLookup, Organisation organisation, @Nullable ChainLink link) {
+        String name = ClusterParticipant.normalised(organisation.name());
+        String key = participantLookup.actors.containsKey(name)
+                ? name + " "
+                        + Objects.toString(
+                                organisation.taxId(), organisation.id().toString())
+                : name;
+        ClusterParticipant added = ClusterParticipant.first(UUID.randomUUID(), facts(organisation, link));
+        store.insert(participantLookup.initiative, organisation.id(), key, added);
+        participantLookup.actors.put(key, added);
+        participantLookup.organisations.put(added.id(), organisation.id());
+        identified(participantLookup.initiative, organisation.id(), added);
+        return added;
+    }
+
+    private static OrganisationFacts facts(Organisation it, @Nullable ChainLink link) {
+        return new OrganisationFacts(it.name(), it.kind(), link, it.size(), it.anchor(), it.municipality(), null, null, null);
+    }
+
+    /** All organisations in an initiative's register, by name. */
+    public List<RegisteredParticipant> of(UUID initiative) {
+        var commitments = store.commitments(initiative).keySet();
+        Map<UUID, ParticipantTable.Part> parts = store.parts(initiative);
+        return store.actors(initiative).stream()
+                .map(actor -> {
+                    ParticipantTable.Part part = Objects.requireNonNull(parts.get(actor.id()));
+                    return new RegisteredParticipant(
+                            actor,
+                            part.organisation(),
+                            commitments.stream()
+                                    .filter(it -> it.actor().equals(actor.name()))
+                                    .toList(),
+                            part.standing(),
+                            actor.kind() == null && part.standing() == Standing.TO_COMPLETE
+                                    ? List.of(KIND_UNKNOWN)
+                                    : part.reasons());
+                })
+                .toList();
+    }
+
+    /** The current municipality of each organisation; empty if it is unknown. */
+    public Map<UUID, String> municipalities(Collection<UUID> ids) {
+        Map<UUID, String> found = new HashMap<>();
+        organisations.known(ids).forEach(it -> found.put(it.id(), Objects.toString(it.municipality(), "")));
+        return found;
+    }
+
+    private ParticipantLookup locked(UUID initiative) {
+        store.lock(initiative);
+        return known(initiative);
+    }
+
+    private ParticipantLookup known(UUID initiative) {
+        ParticipantLookup participantLookup = new ParticipantLookup(initiative);
+        for (ClusterParticipant it : store.actors(initiative)) {
+            ClusterParticipant namesake = participantLookup.actors.put(ClusterParticipant.normalised(it.name()), it);
+            if (namesake != null) {
+                // It must still be found by its organisation, or it would be added a second time.
+                participantLookup.actors.put(namesake.id().toString(), namesake);
+            }
+        }
+        participantLookup.organisations.putAll(store.organisations(initiative));
+        participantLookup.former.putAll(formerNames.participants(initiative));
+        return participantLookup;
+    }
+
+    /** The participants loaded for one form. It locks the directory at most once, and only before changing it. */
+    private final class ParticipantLookup {
+
+        private final Map<String, ClusterParticipant> actors = new HashMap<>();
+        private final Map<UUID, UUID> organisations = new HashMap<>();
+        private final Map<String, UUID> former = new HashMap<>();
+        private final UUID initiative;
+        private boolean locked;
+
+        ParticipantLookup(UUID initiative) {
+            this.initiative = initiative;
+        }
+
+        /** Matches a former name only if no participant has that name today. */
+        Optional<ClusterParticipant> named(String name) {
+            String key = ClusterParticipant.normalised(name);
+            ClusterParticipant there = actors.get(key);
+            if (there != null || !former.containsKey(key)) {
+                return Optional.ofNullable(there);
+            }
+            UUID actor = former.get(key);
+            return ParticipantRegister.this.organisations.resolve(name).isPresent()
+                    ? Optional.empty()
+                    : actors.values().stream()
+                            .filter(it -> it.id().equals(actor))
+                            .findFirst();
+        }
+
+        UUID organisation(OrganisationFacts facts) {
+            if (!locked) {
+                ParticipantRegister.this.organisations.lock();
+                locked = true;
+            }
+            return ParticipantRegister.this.organisations.named(facts, initiative);
+        }
+
+        /** The organisation's participant, which may have another name after a merge. */
+        Optional<ClusterParticipant> of(UUID organisation) {
+            return actors.values().stream()
+                    .filter(it -> organisation.equals(organisations.get(it.id())))
+                    .findFirst();
+        }
+    }
+
+    private ClusterParticipant merge(UUID initiative, ParticipantLookup participantLookup, OrganisationFacts told) {
+        OrganisationFacts typed = organisations.withTaxId(told.name()).map(told::withName).orElse(told);
+        ClusterParticipant there = participantLookup.named(typed.name()).orElse(null);
+        UUID organisation = there == null ? participantLookup.organisation(typed) : null;
+        // Use the directory's name, however it was typed.
+        OrganisationFacts facts = organisation == null ? typed : typed.withName(organisations.name(organisation));
+        String key = ClusterParticipant.normalised(facts.name());
+        ClusterParticipant before =
+                organisation == null ? there : participantLookup.of(organisation).orElse(null);
+        ClusterParticipant after = before == null ? ClusterParticipant.first(UUID.randomUUID(), facts) : before.with(facts);
+        participantLookup.actors.put(key, after);
+        if (before == null) {
+            UUID registered = Objects.requireNonNull(organisation);
+            store.insert(initiative, registered, key, after);
+            participantLookup.organisations.put(after.id(), registered);
+            identified(initiative, registered, after);
+        } else if ((changed(initiative, before, after) || facts.constituted() != null) && organisation == null) {
+            // Legal constitution is stored on the organisation only, so it can be new while the participant is
+            // unchanged.
+            participantLookup.organisation(facts.withName(after.name()));
+        }
+        return after;
+    }
+
+    private boolean changed(UUID initiative, ClusterParticipant before, ClusterParticipant after) {
+        if (before.equals(after)) {
+            return false;
+        }
+        store.update(after);
+        auditLog.record(entry(initiative, "actor.changed", after.name())
+                .changed("facts", ParticipantTable.auditValues(before), ParticipantTable.auditValues(after)));
+        return true;
+    }
+
+    private void identified(UUID initiative, UUID organisation, ClusterParticipant added) {
+        auditLog.record(entry(initiative, "actor.identified", added.name())
+                .with("organisation", organisation.toString())
+                .with("facts", ParticipantTable.auditValues(added)));
+    }
+
+    private static AuditEntry entry(UUID initiative, String event, String name) {
+        return AuditEntry.of(AuditStream.initiative(initiative), event).with("name", name);
+    }
+}

@@ -1,0 +1,18 @@
+package org.hito.organisation.register;
+
+import java.util.List;
+import java.util.UUID;
+
+/**
+ * An organisation in an initiative's register, with its status and commitments.
+ *
+ * @param organisation its id in the community's directory
+ * @param reasons the codes of the rules that it fails, or of missing data
+ */
+public record RegisteredParticipant(
+        ClusterParticipant actor, UUID organisation, List<Commitment> commitments, Standing standing, List<String> reasons) {
+
+    public boolean takesPart() {
+        return standing == Standing.PARTICIPANT || standing == Standing.TO_DECIDE;
+    }
+}

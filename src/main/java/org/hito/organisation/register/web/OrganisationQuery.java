@@ -1,0 +1,73 @@
+package org.hito.organisation.register.web;
+
+import io.swagger.v3.oas.annotations.Parameter;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.UUID;
+import org.hito.organisation.register.ActorKind;
+import org.hito.organisation.register.FirmSize;
+import org.hito.organisation.register.OrganisationFilter;
+import org.hito.platform.Constants;
+import org.hito.platform.Ids;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.util.UriComponentsBuilder;
+
+/** The raw query parameters of a search for organisations. Empty values are ignored. */
+public record OrganisationQuery(
+        @Nullable String q,
+        @Nullable String kind,
+        @Nullable String size,
+        @Nullable String municipality,
+        @Nullable String initiative,
+        @Parameter(
+                        description =
+                                "The whole tax id, with or without dots and check digit. Finds at most one organisation")
+                @Nullable
+                String taxId) {
+
+    /** Replaces a malformed initiative id, and matches no organisation. */
+    private static final UUID NOTHING = new UUID(0, 0);
+
+    public OrganisationFilter filter() {
+        return new OrganisationFilter(
+                text(q),
+                Constants.ifNamed(ActorKind.values(), text(kind)),
+                Constants.ifNamed(FirmSize.values(), text(size)),
+                text(municipality),
+                text(initiative).isEmpty() ? null : Ids.find(text(initiative)).orElse(NOTHING),
+                taxId);
+    }
+
+    /** The non-empty parameters, for the audit log and for links. */
+    public Map<String, String> told() {
+        Map<String, String> told = new LinkedHashMap<>();
+        told.put("q", text(q));
+        told.put("kind", text(kind));
+        told.put("size", text(size));
+        told.put("municipality", text(municipality));
+        told.put("initiative", text(initiative));
+        told.values().removeIf(String::isEmpty);
+        if (taxId != null) {
+            // An empty tax id matches nobody, so it stays.
+            told.put("taxId", text(taxId));
+        }
+        return told;
+    }
+
+    /** The same as a query string, without the question mark. */
+    public String query() {
+        UriComponentsBuilder query = UriComponentsBuilder.newInstance();
+        told().forEach((name, value) -> query.queryParam(name, "{" + name + "}"));
+        String built = query.encode().buildAndExpand(told()).toUriString();
+        return built.isEmpty() ? "" : built.substring(1);
+    }
+
+    /** Whether it filters by more than search terms and kind. */
+    public boolean more() {
+        return !(text(size) + text(municipality) + text(initiative)).isEmpty();
+    }
+
+    private static String text(@Nullable String value) {
+        return value == null ? "" : value.strip();
+    }
+}

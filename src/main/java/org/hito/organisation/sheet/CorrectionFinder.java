@@ -1,0 +1,78 @@
+package org.hito.organisation.sheet;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import org.hito.organisation.register.Organisation;
+import org.hito.organisation.register.OrganisationBatches;
+import org.hito.platform.PlainName;
+import org.hito.platform.TaxId;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/**
+ * Matches a file's lines to registered organisations: by tax id, or by name if either has no tax id. Of several lines about
+ * one organisation, the first counts.
+ */
+@Component
+class CorrectionFinder {
+
+    private final OrganisationBatches register;
+
+    CorrectionFinder(OrganisationBatches register) {
+        this.register = register;
+    }
+
+    /**
+     * @param same the lines that match an organisation's tax id and all its values
+     * @param lines the corrections of the other lines, by line number
+     */
+    record Found(Map<Integer, UUID> same, Map<Integer, Correction> lines) {}
+
+    /** @param seen the organisations of earlier lines; those of these lines are added */
+    Found in(List<ImportLine> lines, boolean kindTold, Set<UUID> seen) {
+        List<ImportLine> good = lines.stream().filter(ImportLine::isValid).toList();
+        Map<String, Organisation> numbered = register.numbered(good.stream()
+                .map(CorrectionFinder::taxId)
+                .filter(Objects::nonNull)
+                .toList());
+        Map<String, Organisation> named = new HashMap<>();
+        register.named(good.stream().map(CorrectionFinder::name).toList())
+                .forEach(it -> named.putIfAbsent(PlainName.of(it.name()), it));
+        Found found = new Found(new HashMap<>(), new HashMap<>());
+        for (ImportLine line : good) {
+            Organisation byNumber = numbered.get(taxId(line));
+            Organisation byName = named.get(name(line));
+            Organisation before = byNumber != null ? byNumber : unnumbered(line, byName);
+            if (before == null || byName != null && !byName.id().equals(before.id()) || !seen.add(before.id())) {
+                continue;
+            }
+            Correction correction = new Correction(before.id(), Objects.requireNonNull(line.facts()), kindTold);
+            if (!correction.of(before, column -> true).equals(before)) {
+                found.lines().put(line.number(), correction);
+            } else if (byNumber != null) {
+                found.same().put(line.number(), before.id());
+            }
+        }
+        return found;
+    }
+
+    /** Different tax ids mean different organisations, whatever their names. */
+    private static @Nullable Organisation unnumbered(ImportLine line, @Nullable Organisation byName) {
+        return byName == null || taxId(line) != null && byName.taxId() != null ? null : byName;
+    }
+
+    private static String name(ImportLine line) {
+        return PlainName.of(Objects.requireNonNull(line.name()));
+    }
+
+    private static @Nullable String taxId(ImportLine line) {
+        String typed = Objects.requireNonNull(line.facts()).taxId();
+        return typed == null
+                ? null
+                : TaxId.read(typed).map(it -> it.taxId().digits()).orElse(null);
+    }
+}

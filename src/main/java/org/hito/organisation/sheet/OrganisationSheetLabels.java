@@ -1,0 +1,121 @@
+package org.hito.organisation.sheet;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.hito.organisation.register.ActorKind;
+import org.hito.organisation.register.ChainLink;
+import org.hito.organisation.register.FirmSize;
+import org.hito.spreadsheet.mapping.ImportTarget;
+import org.hito.spreadsheet.mapping.Message;
+import org.hito.spreadsheet.mapping.Vocabulary;
+import org.hito.spreadsheet.table.Sheet;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.stereotype.Component;
+
+/** The headings and cell values of files of organisations. Both languages are recognised, whichever the user has chosen. */
+@Component
+class OrganisationSheetLabels {
+
+    private static final Pattern LIST_SEPARATOR = Pattern.compile("[,;/|\n]");
+
+    private final MessageSource texts;
+    private final Vocabulary<Column> columns;
+    private final Vocabulary<ActorKind> kinds;
+    private final Vocabulary<FirmSize> sizes;
+    private final Vocabulary<ChainLink> links;
+    private final Vocabulary<Hint> hints = new Vocabulary<>();
+
+    /** What a heading says beyond its {@link Column}. */
+    enum Hint {
+        /** The error messages in a download of invalid rows. */
+        ERRORS("actor.import.what"),
+        SURNAME("actor.import.heading.surname"),
+        /** The name of a person or of an organisation. */
+        ANY_NAME("Column.NAME"),
+        /** One of the organisation's chain links, not all of them. */
+        ONE_LINK("actor.import.heading.one-link");
+
+        private final String key;
+
+        Hint(String key) {
+            this.key = key;
+        }
+    }
+
+    OrganisationSheetLabels(MessageSource texts) {
+        this.texts = texts;
+        columns = Vocabulary.of(texts, Column.class);
+        kinds = Vocabulary.of(texts, ActorKind.class);
+        sizes = Vocabulary.of(texts, FirmSize.class);
+        links = Vocabulary.of(texts, ChainLink.class);
+        for (Hint hint : Hint.values()) {
+            hints.add(hint, Vocabulary.words(texts, hint.key));
+        }
+    }
+
+    Vocabulary<Column> columns() {
+        return columns;
+    }
+
+    boolean isKind(String written) {
+        return kinds.find(written) != null;
+    }
+
+    boolean is(String heading, Hint hint) {
+        return hints.find(heading) == hint;
+    }
+
+    /**
+     * The field key of each column. In a contact export, "Name" beside a surname is the person's, and the organisation has a column
+     * of its own.
+     */
+    List<@Nullable String> recognise(ImportTarget target, Sheet sheet) {
+        List<@Nullable String> keys = new ArrayList<>(target.recognise(sheet));
+        List<String> header = sheet.header();
+        boolean contacts = header.stream().anyMatch(it -> is(it, Hint.SURNAME))
+                && header.stream().anyMatch(it -> columns.find(it) == Column.NAME && !is(it, Hint.ANY_NAME));
+        if (contacts) {
+            IntStream.range(0, header.size())
+                    .filter(it -> is(header.get(it), Hint.ANY_NAME))
+                    .forEach(it -> keys.set(it, null));
+        }
+        return keys;
+    }
+
+    /** The name of the constant that is meant. An unknown word is returned as it is, and the form then rejects it. */
+    String kind(String written) {
+        return constant(kinds, written);
+    }
+
+    String size(String written) {
+        return constant(sizes, written);
+    }
+
+    /** Like {@link #kind}, for each of the chain links that a cell lists. */
+    List<String> links(String written) {
+        return LIST_SEPARATOR
+                .splitAsStream(written)
+                .map(String::strip)
+                .filter(it -> !it.isEmpty())
+                .map(it -> constant(links, it))
+                .distinct()
+                .toList();
+    }
+
+    String word(@Nullable Enum<?> constant, Locale locale) {
+        return constant == null ? "" : texts.getMessage(Message.of(constant).key(), null, locale);
+    }
+
+    String word(@Nullable Boolean answer, Locale locale) {
+        return answer == null ? "" : texts.getMessage(answer ? "actor.yes" : "actor.no", null, locale);
+    }
+
+    private static String constant(Vocabulary<? extends Enum<?>> known, String written) {
+        Enum<?> meant = known.find(written);
+        return meant == null ? written : meant.name();
+    }
+}

@@ -1,0 +1,217 @@
+package org.hito.organisation.sheet;
+
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.hito.identity.People;
+import org.hito.organisation.contact.ImportedContacts;
+import org.hito.organisation.register.OrganisationBatches;
+import org.hito.organisation.register.RegisterOrganisation;
+import org.hito.platform.Sha256;
+import org.hito.spreadsheet.mapping.MappedSheet;
+import org.hito.spreadsheet.mapping.Mapping;
+import org.hito.spreadsheet.mapping.MappingSummary;
+import org.hito.spreadsheet.mapping.Message;
+import org.hito.spreadsheet.mapping.Remark;
+import org.hito.spreadsheet.mapping.RowRanges;
+import org.hito.spreadsheet.table.Sheet;
+import org.hito.spreadsheet.upload.ImportProgress;
+import org.hito.spreadsheet.upload.Upload;
+import org.hito.workflow.task.FormCommands;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Validates the rows of an upload and stores them as a preview, in batches. The register does not change. */
+@Component
+class ReadOrganisationFile {
+
+    private static final String NOT_FIRMS = "FIRM_DATA_IGNORED";
+    private static final String INVALID_CODE = "ACTIVITY_CODE_IGNORED";
+    private static final String REPEATED = "ORGANISATION_REPEATED";
+
+    /** The text of each warning about rows. */
+    private static final Map<String, String> WARNINGS = Map.of(
+            NOT_FIRMS,
+            "actor.import.firms-only",
+            INVALID_CODE,
+            "actor.import.code-ignored",
+            REPEATED,
+            "actor.import.repeated",
+            ContactCells.INVALID,
+            "actor.import.contact-invalid",
+            ContactCells.REFUSED,
+            "actor.import.contact-not-agreed",
+            ContactCells.PARTIAL,
+            "actor.import.contact-value-ignored");
+
+    private final OrganisationSheetLabels words;
+    private final HeadingKeywordMatcher topics;
+    private final OrganisationColumns proposals;
+    private final KnownLines known;
+    private final CorrectionFinder corrections;
+    private final OrganisationBatches register;
+    private final ImportedContacts contacts;
+    private final ImportTable table;
+    private final DetailTable details;
+    private final People people;
+    private final Clock clock;
+    private final JsonMapper json;
+    private final FormCommands commands;
+
+    ReadOrganisationFile(
+            OrganisationSheetLabels words,
+            HeadingKeywordMatcher topics,
+            OrganisationColumns proposals,
+            KnownLines known,
+            CorrectionFinder corrections,
+            OrganisationBatches register,
+            ImportedContacts contacts,
+            ImportTable table,
+            DetailTable details,
+            People people,
+            Clock clock,
+            JsonMapper json,
+            FormCommands commands) {
+        this.words = words;
+        this.topics = topics;
+        this.proposals = proposals;
+        this.known = known;
+        this.corrections = corrections;
+        this.register = register;
+        this.contacts = contacts;
+        this.table = table;
+        this.details = details;
+        this.people = people;
+        this.clock = clock;
+        this.json = json;
+        this.commands = commands;
+    }
+
+    /** Replaces the user's previous preview, unless that was confirmed. A preview of the same upload passes on its enrolment. */
+    OrganisationImport read(Upload upload, ImportProgress.Task progress) {
+        MappedSheet mapped = upload.mapping().sheet();
+        Columns columns = Columns.of(mapped, proposals.taxIds(mapped));
+        UUID person = people.current().id();
+        UUID id = UUID.randomUUID();
+        EnrolmentChoice enrolment = table.last(person)
+                .flatMap(it -> table.find(it, person))
+                .filter(it -> it.open() && upload.id().equals(it.file()))
+                .map(OrganisationImport::enrolment)
+                .orElseGet(
+                        () -> upload.scope() == null ? null : new EnrolmentChoice(upload.scope(), null, false, null));
+        table.dropOpen(person);
+        table.add(preview(id, upload, columns), person);
+        FileRows rows = new FileRows(id, upload.id(), columns);
+        progress.expect(columns.lines().size());
+        progress.inBatches(columns.lines(), rows::store);
+        table.summarise(id, summary(upload.mapping(), rows.warnings), rows.unchanged);
+        if (enrolment != null) {
+            ImportEnrolment.requireFewEnough(rows.listed.size());
+            table.enrolment(id, enrolment);
+        }
+        return table.find(id, person).orElseThrow();
+    }
+
+    private OrganisationImport preview(UUID id, Upload upload, Columns columns) {
+        return new OrganisationImport(
+                id,
+                upload.fileName(),
+                Sha256.hex(upload.files().get(0).content()),
+                clock.instant(),
+                OrganisationImport.Status.PREVIEWED,
+                upload.id(),
+                columns.all(),
+                columns.unused(),
+                columns.kind(),
+                columns.mapped().sheet().left().stream()
+                        .filter(it -> SkippedPart.of(it).isPresent())
+                        .toList(),
+                null,
+                columns.lines().size(),
+                0,
+                0,
+                0,
+                0,
+                0,
+                null,
+                null,
+                null);
+    }
+
+    private static MappingSummary summary(Mapping mapping, Map<String, List<Integer>> warnings) {
+        MappingSummary summary = MappingSummary.of(mapping);
+        List<Remark> remarks = new ArrayList<>(summary.remarks());
+        warnings.forEach((code, rows) ->
+                remarks.add(Remark.of(code, Message.of(Objects.requireNonNull(WARNINGS.get(code)), RowRanges.of(rows)))
+                        .inRows(rows)));
+        return new MappingSummary(summary.sheets(), remarks);
+    }
+
+    /** Stores the batches of one file, and counts what the summary needs. */
+    private final class FileRows {
+
+        private final UUID id;
+        private final UUID upload;
+        private final OrganisationRowValidator check;
+        private final ActivityCells activities;
+        private final ContactCells persons;
+        private final RowComparison comparison;
+        private final Set<UUID> listed = new HashSet<>();
+        private final Map<String, List<Integer>> warnings = new LinkedHashMap<>();
+        private int unchanged;
+
+        FileRows(UUID id, UUID upload, Columns columns) {
+            this.id = id;
+            this.upload = upload;
+            check = new OrganisationRowValidator(
+                    commands.form(RegisterOrganisation.class, null).schema(), columns, words, json);
+            activities = new ActivityCells(columns.mapped());
+            persons = new ContactCells(columns.mapped(), contacts.personFields(), topics);
+            comparison =
+                    new RowComparison(id, columns, check, known, corrections, new DuplicateLineFinder(register), persons.present());
+        }
+
+        void store(List<Sheet.Line> rows) {
+            RowComparison.Batch batch = comparison.of(rows);
+            table.add(id, batch.lines());
+            unchanged += rows.size() - batch.lines().size();
+            Set<Integer> changing =
+                    batch.lines().stream().map(ImportLine::number).collect(Collectors.toSet());
+            List<DetailTable.Row> organisations = new ArrayList<>();
+            List<DetailTable.Person> named = new ArrayList<>();
+            for (Sheet.Line row : rows) {
+                UUID organisation = batch.organisations().get(row.number());
+                if (organisation == null) {
+                    continue;
+                }
+                warn(row, changing.contains(row.number()) && check.ignoresFirmData(row) ? NOT_FIRMS : null);
+                warn(row, batch.repeated().contains(row.number()) ? REPEATED : null);
+                if (listed.add(organisation)) {
+                    organisations.add(new DetailTable.Row(row.number(), organisation, activities.of(row)));
+                    warn(row, activities.hasInvalidCode(row) ? INVALID_CODE : null);
+                }
+                ContactCells.Result contact = persons.of(row);
+                warn(row, contact.warning());
+                if (contact.person() != null) {
+                    named.add(new DetailTable.Person(row.number(), organisation, contact.person()));
+                }
+            }
+            details.add(id, organisations);
+            details.addPeople(id, upload, named);
+        }
+
+        private void warn(Sheet.Line row, @Nullable String code) {
+            if (code != null) {
+                warnings.computeIfAbsent(code, it -> new ArrayList<>()).add(row.number());
+            }
+        }
+    }
+}
