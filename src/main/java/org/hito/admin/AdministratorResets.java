@@ -12,7 +12,7 @@ import org.hito.audit.HistoryQuery;
 import org.hito.identity.AdministratorReset;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.hito.workflow.task.AwaitedAct;
 import org.hito.workflow.task.AwaitedActs;
 import org.jspecify.annotations.Nullable;
@@ -27,13 +27,13 @@ class AdministratorResets implements AwaitedActs {
 
     private final History history;
     private final People people;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
     private final Clock clock;
 
-    AdministratorResets(History history, People people, Moments moments, Clock clock) {
+    AdministratorResets(History history, People people, DateFormatter dateFormatter, Clock clock) {
         this.history = history;
         this.people = people;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
         this.clock = clock;
     }
 
@@ -59,7 +59,7 @@ class AdministratorResets implements AwaitedActs {
         Map<String, @Nullable Object> data = Objects.requireNonNullElse(entry.data(), Map.of());
         return new AwaitedAct(
                 "identity.reset.awaited",
-                Map.of("name", String.valueOf(data.getOrDefault("name", "")), "at", moments.moment(entry.at())),
+                Map.of("name", String.valueOf(data.getOrDefault("name", "")), "at", dateFormatter.moment(entry.at())),
                 "/people/" + data.getOrDefault("person", ""));
     }
 }

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import org.hito.identity.People;
 import org.hito.identity.Role;
-import org.hito.platform.database.DiskRoom;
+import org.hito.platform.database.DiskSpace;
 import org.hito.workflow.task.AwaitedAct;
 import org.hito.workflow.task.AwaitedActs;
 import org.springframework.stereotype.Component;
@@ -13,10 +13,10 @@ import org.springframework.stereotype.Component;
 @Component
 class DiskPendingActions implements AwaitedActs {
 
-    private final DiskRoom room;
+    private final DiskSpace room;
     private final People people;
 
-    DiskPendingActions(DiskRoom room, People people) {
+    DiskPendingActions(DiskSpace room, People people) {
         this.room = room;
         this.people = people;
     }

@@ -6,7 +6,7 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
 import org.hito.platform.NotFound;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.engine.StuckJobs;
 import org.hito.workflow.incident.BlockedStep;
 import org.hito.workflow.incident.BlockedSteps;
@@ -59,7 +59,7 @@ class IncidentRepairs {
     private BlockedStep step(String id) {
         return steps.find(id)
                 .orElseThrow(() -> jobs.all().stream().anyMatch(it -> it.id().equals(id))
-                        ? new StateMoved("problem.incident.retry-only")
+                        ? new StateConflict("problem.incident.retry-only")
                         : new NotFound("problem.job-not-found"));
     }
 

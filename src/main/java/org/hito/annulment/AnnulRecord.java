@@ -7,7 +7,7 @@ import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.ReasonRequest;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
 
 /** Annuls a record that was entered by mistake. Its page explains the effect, and so is its own confirmation. */
@@ -20,13 +20,13 @@ public class AnnulRecord implements InputCommand<AnyRecord, ReasonRequest, Annul
 
     private final AnyRecords records;
     private final Annulments annulments;
-    private final CurrentActor actor;
+    private final CurrentUser currentUser;
     private final Clock clock;
 
-    AnnulRecord(AnyRecords records, Annulments annulments, CurrentActor actor, Clock clock) {
+    AnnulRecord(AnyRecords records, Annulments annulments, CurrentUser currentUser, Clock clock) {
         this.records = records;
         this.annulments = annulments;
-        this.actor = actor;
+        this.currentUser = currentUser;
         this.clock = clock;
     }
 
@@ -48,7 +48,7 @@ public class AnnulRecord implements InputCommand<AnyRecord, ReasonRequest, Annul
                     subject.title(),
                     grounds,
                     null,
-                    actor.person(),
+                    currentUser.person(),
                     clock.instant(),
                     item.get(),
                     null);

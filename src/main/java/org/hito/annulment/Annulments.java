@@ -14,7 +14,7 @@ import org.hito.audit.Comparison;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
 import org.hito.audit.record.AuditedRows;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Cursor;
 import org.hito.platform.PageOf;
 import org.hito.platform.Rows;
@@ -39,13 +39,13 @@ public class Annulments {
 
     private final JdbcClient jdbc;
     private final AuditLog auditLog;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final Clock clock;
 
-    Annulments(JdbcClient jdbc, AuditLog auditLog, CurrentActor currentActor, Clock clock) {
+    Annulments(JdbcClient jdbc, AuditLog auditLog, CurrentUser currentUser, Clock clock) {
         this.jdbc = jdbc;
         this.auditLog = auditLog;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.clock = clock;
     }
 
@@ -169,7 +169,7 @@ public class Annulments {
                         """)
                 .params(type, grounds)
                 .param(replacedBy)
-                .params(currentActor.person(), Timestamp.from(now))
+                .params(currentUser.person(), Timestamp.from(now))
                 .param(entries.keySet().toArray(UUID[]::new))
                 .param(entries.values().stream()
                         .map(it -> it.stream().initiative().orElse(null))

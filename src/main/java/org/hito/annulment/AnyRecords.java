@@ -10,7 +10,7 @@ import org.hito.command.Target;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 import org.springframework.util.function.SingletonSupplier;
@@ -74,7 +74,7 @@ public class AnyRecords implements SubjectLoader<AnyRecord> {
         Permission ofType = record.apply(Annullable::permission);
         return ofType.unless(
                 annulments.find(record.type(), record.id()),
-                it -> StateMoved.slip(it.replacedBy() == null ? "problem.record-annulled" : "problem.record-replaced"));
+                it -> StateConflict.harmless(it.replacedBy() == null ? "problem.record-annulled" : "problem.record-replaced"));
     }
 
     @Override

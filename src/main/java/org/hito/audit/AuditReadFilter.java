@@ -2,7 +2,7 @@ package org.hito.audit;
 
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Optional;
-import org.hito.platform.web.Paths;
+import org.hito.platform.web.RequestPaths;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -44,13 +44,13 @@ public class AuditReadFilter {
 
     @Transactional(propagation = Propagation.REQUIRES_NEW)
     public void logRead(String path) {
-        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "audit.read").with("path", Paths.readable(path)));
+        auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "audit.read").with("path", RequestPaths.readable(path)));
     }
 
     @Transactional(propagation = Propagation.REQUIRES_NEW)
     public void logExport(Export export, @Nullable String fileName) {
         auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "audit.exported")
-                .with("path", Paths.readable(export.path()))
+                .with("path", RequestPaths.readable(export.path()))
                 .with("format", export.format())
                 .with("fileName", fileName));
     }
@@ -58,7 +58,7 @@ public class AuditReadFilter {
     @Transactional(propagation = Propagation.REQUIRES_NEW)
     public void verified(String path, boolean whole) {
         auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "audit.verified")
-                .with("path", Paths.readable(path))
+                .with("path", RequestPaths.readable(path))
                 .with("whole", whole));
     }
 }

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.WeakHashMap;
 import org.hito.audit.StreamHeadLog.Step;
-import org.hito.platform.Actor;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.ActingUser;
+import org.hito.platform.CurrentUser;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.Ordered;
 import org.springframework.stereotype.Component;
@@ -26,13 +26,13 @@ class ChainedAuditLog implements AuditLog, AuditLog.EngineHistory {
     /** Bounds the memory of a large import. Writing early locks the heads of its streams until the commit. */
     private static final int MAX_PENDING = 5_000;
 
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final Clock clock;
     private final ChainWriter writer;
     private final StreamHeadLog heads;
 
-    ChainedAuditLog(CurrentActor currentActor, Clock clock, ChainWriter writer, StreamHeadLog heads) {
-        this.currentActor = currentActor;
+    ChainedAuditLog(CurrentUser currentUser, Clock clock, ChainWriter writer, StreamHeadLog heads) {
+        this.currentUser = currentUser;
         this.clock = clock;
         this.writer = writer;
         this.heads = heads;
@@ -41,7 +41,7 @@ class ChainedAuditLog implements AuditLog, AuditLog.EngineHistory {
     @Override
     public void record(AuditEntry entry) {
         mustBeInTransaction(entry.event());
-        pending().add(attributed(entry, currentActor.get()));
+        pending().add(attributed(entry, currentUser.get()));
     }
 
     @Override
@@ -63,10 +63,10 @@ class ChainedAuditLog implements AuditLog, AuditLog.EngineHistory {
     }
 
     /** An automatic action is attributed to the process. The user who triggered it is stored in the entry's data. */
-    private Pending attributed(AuditEntry entry, Actor actor) {
+    private Pending attributed(AuditEntry entry, ActingUser actor) {
         var at = clock.instant();
-        return actor.kind() == Actor.Kind.PROCESS && actor.person() != null
-                ? new Pending(entry.with("causedBy", actor.person().toString()), Actor.PROCESS, at)
+        return actor.kind() == ActingUser.Kind.PROCESS && actor.person() != null
+                ? new Pending(entry.with("causedBy", actor.person().toString()), ActingUser.PROCESS, at)
                 : new Pending(entry, actor, at);
     }
 
@@ -81,9 +81,9 @@ class ChainedAuditLog implements AuditLog, AuditLog.EngineHistory {
     }
 
     /** @param engine the rows of the engine's history that go into its leaf */
-    record Pending(AuditEntry entry, Actor actor, Instant at, List<EngineRow> engine) {
+    record Pending(AuditEntry entry, ActingUser actor, Instant at, List<EngineRow> engine) {
 
-        Pending(AuditEntry entry, Actor actor, Instant at) {
+        Pending(AuditEntry entry, ActingUser actor, Instant at) {
             this(entry, actor, at, new ArrayList<>());
         }
     }
@@ -162,7 +162,7 @@ class ChainedAuditLog implements AuditLog, AuditLog.EngineHistory {
         @Override
         public void beforeCommit(boolean readOnly) {
             if (!unattached.isEmpty()) {
-                add(attributed(AuditEntry.of(AuditStream.SYSTEM, "audit.steps-recorded"), Actor.PROCESS));
+                add(attributed(AuditEntry.of(AuditStream.SYSTEM, "audit.steps-recorded"), ActingUser.PROCESS));
             }
             write();
         }

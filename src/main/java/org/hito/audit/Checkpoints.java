@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.hito.audit.CheckpointFiles.Reading;
 import org.hito.audit.AuditLogVerifier.Flaw;
 import org.hito.audit.AuditLogVerifier.Problem;
-import org.hito.platform.PastMoment;
+import org.hito.platform.AsOfTime;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -216,7 +216,7 @@ public class Checkpoints {
 
     /** Runs the work on current data, because an as-of read would miss all later entries. */
     <T> T now(Supplier<T> work) {
-        return PastMoment.read() == null ? work.get() : Objects.requireNonNull(aside.execute(status -> work.get()));
+        return AsOfTime.read() == null ? work.get() : Objects.requireNonNull(aside.execute(status -> work.get()));
     }
 
     /** Reserves the numbers up to this one, which belong to checkpoints stored elsewhere. */

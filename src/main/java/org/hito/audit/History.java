@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.hito.platform.Actor;
+import org.hito.platform.ActingUser;
 import org.hito.platform.Cursor;
 import org.hito.platform.PageOf;
 import org.jspecify.annotations.Nullable;
@@ -333,7 +333,7 @@ public class History {
                 row.getString("stream"),
                 row.getLong("seq"),
                 row.getTimestamp("at").toInstant(),
-                Actor.Kind.valueOf(row.getString("actor_kind")),
+                ActingUser.Kind.valueOf(row.getString("actor_kind")),
                 row.getObject("actor", UUID.class),
                 row.getString("event"),
                 leaf.path("reference").isNull() ? null : leaf.path("reference").asString(),

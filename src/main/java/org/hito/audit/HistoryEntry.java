@@ -3,7 +3,7 @@ package org.hito.audit;
 import java.time.Instant;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.platform.Actor;
+import org.hito.platform.ActingUser;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +16,7 @@ public record HistoryEntry(
         String stream,
         long seq,
         Instant at,
-        Actor.Kind actorKind,
+        ActingUser.Kind actorKind,
         @Nullable UUID actor,
         String event,
         @Nullable String reference,

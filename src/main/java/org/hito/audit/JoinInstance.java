@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.hito.audit.Restorations.Restoration;
 import org.hito.audit.commit.CachedSigningKey;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.MovableClock;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
@@ -59,7 +59,7 @@ public final class JoinInstance {
                 .with("person", person)
                 .with("aside", aside);
         ChainedAuditLog auditLog =
-                new ChainedAuditLog(new CurrentActor(), clock, new ChainWriter(jdbc, new CachedSigningKey(data)), heads);
+                new ChainedAuditLog(new CurrentUser(), clock, new ChainWriter(jdbc, new CachedSigningKey(data)), heads);
         transaction.executeWithoutResult(status -> auditLog.record(entry));
         return Optional.of(new Joined(checkpoints.make().number(), aside));
     }

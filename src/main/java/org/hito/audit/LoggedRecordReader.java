@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.audit.Comparison.Row;
 import org.hito.platform.Ids;
-import org.hito.platform.database.Among;
+import org.hito.platform.database.IdConditions;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcTemplate;
 import tools.jackson.core.JacksonException;
@@ -65,8 +65,8 @@ final class LoggedRecordReader {
         if (streams == null) {
             return read(kinds, "", (Object) events(kinds));
         }
-        Among.Asked asked = Among.these(streams.toArray(String[]::new));
-        return read(kinds, "AND e.stream = " + asked.sql(), events(kinds), asked.value());
+        IdConditions.Operand operand = IdConditions.anyOf(streams.toArray(String[]::new));
+        return read(kinds, "AND e.stream = " + operand.sql(), events(kinds), operand.value());
     }
 
     /**

@@ -1,7 +1,7 @@
 package org.hito.audit;
 
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.platform.scheduling.Scheduling;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,7 +52,7 @@ public class MessageHold implements SmartInitializingSingleton {
 
     /** For commands that send a message at once. */
     public Permission permissionToSend() {
-        return Permission.granted().unless(held, () -> StateMoved.slip("problem.messages-held"));
+        return Permission.granted().unless(held, () -> StateConflict.harmless("problem.messages-held"));
     }
 
     /** Ends the hold when the current transaction commits. Other instances follow within seconds. */

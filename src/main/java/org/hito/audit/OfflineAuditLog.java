@@ -2,7 +2,7 @@ package org.hito.audit;
 
 import java.nio.file.Path;
 import org.hito.audit.commit.CachedSigningKey;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.MovableClock;
 import org.springframework.jdbc.core.JdbcTemplate;
 
@@ -13,6 +13,6 @@ public final class OfflineAuditLog {
 
     /** @param data the installation's data folder. Entries are appended when the transaction on {@code jdbc} commits */
     public static AuditLog open(Path data, JdbcTemplate jdbc, MovableClock clock) {
-        return new ChainedAuditLog(new CurrentActor(), clock, new ChainWriter(jdbc, new CachedSigningKey(data)), new StreamHeadLog(data));
+        return new ChainedAuditLog(new CurrentUser(), clock, new ChainWriter(jdbc, new CachedSigningKey(data)), new StreamHeadLog(data));
     }
 }

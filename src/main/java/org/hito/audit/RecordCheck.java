@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.hito.audit.Comparison.Row;
 import org.hito.audit.Comparison.Rows;
 import org.hito.audit.Comparison.Share;
-import org.hito.platform.PastMoment;
+import org.hito.platform.AsOfTime;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -116,7 +116,7 @@ public class RecordCheck {
     /** Compares the records that this page shows, also in an as-of read. Runs one query per kind of record. */
     public List<Difference> on(String page) {
         List<Comparison> kinds = kinds(it -> it.rows().areOn(page));
-        if (PastMoment.read() != null) {
+        if (AsOfTime.read() != null) {
             return kinds.isEmpty() ? List.of() : differences(kinds, page);
         }
         if (kinds.isEmpty()) {
@@ -216,7 +216,7 @@ public class RecordCheck {
      */
     public List<Difference> in(Set<AuditStream> histories, Set<String> names) {
         List<Comparison> asked = kinds(it -> names.contains(it.name()));
-        return PastMoment.read() == null
+        return AsOfTime.read() == null
                 ? Objects.requireNonNull(moment.execute(status -> differences(asked, histories)))
                 : differences(asked, histories);
     }

@@ -1,13 +1,13 @@
 package org.hito.audit;
 
 import java.util.List;
-import org.hito.platform.RefusalLog;
+import org.hito.platform.RejectionLog;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 @Component
-class RecordedRefusals implements RefusalLog {
+class RecordedRefusals implements RejectionLog {
 
     private final AuditLog auditLog;
 

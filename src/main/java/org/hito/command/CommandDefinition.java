@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import org.hito.platform.ReadOnce;
+import org.hito.platform.RequestCache;
 import org.hito.platform.idempotency.Idempotency;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
@@ -167,6 +167,6 @@ public record CommandDefinition<S, R>(
         return responseType == null
                 ? response.build()
                 : response.body(
-                        ReadOnce.during(() -> view.apply(result == None.NONE ? subjects.find(target) : result)));
+                        RequestCache.during(() -> view.apply(result == None.NONE ? subjects.find(target) : result)));
     }
 }

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.hito.platform.Permission;
-import org.hito.platform.ReadOnce;
+import org.hito.platform.RequestCache;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.http.ResponseEntity;
@@ -140,7 +140,7 @@ public class Commands {
     @SuppressWarnings("unchecked")
     public <S, R> ResponseEntity<Object> response(CommandDefinition<S, R> definition, R result, Target target) {
         if (definition.command() instanceof Versioned && !tags.isSent()) {
-            ReadOnce.during(() -> Optional.ofNullable(definition.state(
+            RequestCache.during(() -> Optional.ofNullable(definition.state(
                             definition.subjectType().isInstance(result)
                                     ? (S) result
                                     : definition.subjects().find(target))))

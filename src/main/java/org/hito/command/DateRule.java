@@ -5,8 +5,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.hito.form.FieldError;
-import org.hito.platform.Doubts;
-import org.hito.platform.web.Moments;
+import org.hito.platform.PlausibilityWarnings;
+import org.hito.platform.web.DateFormatter;
 import org.springframework.stereotype.Component;
 
 /** The rule for the dates of records, in forms and in commands without a form. */
@@ -18,12 +18,12 @@ public class DateRule {
 
     private static final int DISTANT_YEARS = 10;
 
-    private final Doubts doubts;
-    private final Moments moments;
+    private final PlausibilityWarnings plausibilityWarnings;
+    private final DateFormatter dateFormatter;
 
-    DateRule(Doubts doubts, Moments moments) {
-        this.doubts = doubts;
-        this.moments = moments;
+    DateRule(PlausibilityWarnings plausibilityWarnings, DateFormatter dateFormatter) {
+        this.plausibilityWarnings = plausibilityWarnings;
+        this.dateFormatter = dateFormatter;
     }
 
     /** The error for a date that no record can have. */
@@ -38,8 +38,8 @@ public class DateRule {
 
     /** Raises a doubt about a date that is many years away. */
     public void question(LocalDate day) {
-        if (Math.abs(ChronoUnit.YEARS.between(day, moments.today())) >= DISTANT_YEARS) {
-            doubts.raise("DISTANT_DATE", moments.day(day), DISTANT_YEARS);
+        if (Math.abs(ChronoUnit.YEARS.between(day, dateFormatter.today())) >= DISTANT_YEARS) {
+            plausibilityWarnings.raise("DISTANT_DATE", dateFormatter.day(day), DISTANT_YEARS);
         }
     }
 

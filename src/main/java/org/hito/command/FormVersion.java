@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.platform.Sha256;
-import org.hito.platform.web.Paths;
+import org.hito.platform.web.RequestPaths;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.context.request.ServletRequestAttributes;
@@ -54,7 +54,7 @@ public final class FormVersion {
     public static Optional<FormVersion> sent() {
         return RequestContextHolder.getRequestAttributes() instanceof ServletRequestAttributes current
                         && "POST".equals(current.getRequest().getMethod())
-                        && Paths.isPageRequest()
+                        && RequestPaths.isPageRequest()
                 ? parse(current.getRequest().getParameter(PARAMETER))
                 : Optional.empty();
     }

@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 import org.hito.audit.ChangeLog;
 import org.hito.audit.LastChanges;
 import org.hito.form.FormValue;
-import org.hito.platform.web.Moments;
-import org.hito.platform.web.Paths;
+import org.hito.platform.web.DateFormatter;
+import org.hito.platform.web.RequestPaths;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -27,13 +27,13 @@ public class FormVersions {
 
     private final LastChanges changes;
     private final MessageSource messages;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
     private final HttpServletRequest request;
 
-    FormVersions(LastChanges changes, MessageSource messages, Moments moments, HttpServletRequest request) {
+    FormVersions(LastChanges changes, MessageSource messages, DateFormatter dateFormatter, HttpServletRequest request) {
         this.changes = changes;
         this.messages = messages;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
         this.request = request;
     }
 
@@ -106,7 +106,7 @@ public class FormVersions {
         input.put(FormVersion.PARAMETER, List.of(ofFields(fields)));
         EditConflict conflict =
                 new EditConflict(log == null ? null : changes.of(log).orElse(null), theirs, contested);
-        throw new StaleEdit(new StaleEdit.Page(conflict, mine, input, Paths.asked(request), back));
+        throw new StaleEdit(new StaleEdit.Page(conflict, mine, input, RequestPaths.of(request), back));
     }
 
     private static boolean conflicts(FormVersion opened, EditField field, MultiValueMap<String, String> posted) {
@@ -122,7 +122,7 @@ public class FormVersions {
                 ? text(values.contains("true") ? "conflict.yes" : "conflict.no")
                 : values.stream()
                         .filter(it -> !it.isBlank())
-                        .map(it -> display == null ? moments.said(it) : text(display.apply(it)))
+                        .map(it -> display == null ? dateFormatter.formatIfDate(it) : text(display.apply(it)))
                         .collect(Collectors.joining(", "));
         return FormValue.of(field.name(), text(field.label()), shown.isEmpty() ? text("conflict.empty") : shown);
     }

@@ -71,7 +71,7 @@ public class InputChecks {
                         .map(it -> new InvalidData.Error(it.field(), it.code(), it.message(messages, locale)))
                         .toList());
         // Most pages show the errors beside the fields, so the error handler that logs rejections never sees them.
-        AfterRequest.told(invalid);
+        AfterRequest.rememberRejection(invalid);
         throw invalid;
     }
 }

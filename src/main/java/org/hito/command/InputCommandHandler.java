@@ -7,7 +7,7 @@ import java.util.Objects;
 import org.hito.form.FormInvalid;
 import org.hito.platform.AfterRequest;
 import org.hito.platform.BadInput;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.http.ResponseEntity;
@@ -40,11 +40,11 @@ record InputCommandHandler<S, R>(
                 throw invalid;
             }
             return backWith(invalid.errors().get(0).message(), target).send(flash);
-        } catch (BadInput | StateMoved rejected) {
+        } catch (BadInput | StateConflict rejected) {
             if (definition.route().errors() != CommandRoute.Errors.ALL) {
                 throw rejected;
             }
-            AfterRequest.told(rejected);
+            AfterRequest.rememberRejection(rejected);
             String text = messages.getMessage(rejected.messageKey(), rejected.args(), LocaleContextHolder.getLocale());
             return backWith(text, target).send(flash);
         }

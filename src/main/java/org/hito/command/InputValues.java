@@ -16,7 +16,7 @@ import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.hito.form.FieldError;
-import org.hito.platform.UnseenCharacters;
+import org.hito.platform.InvisibleCharacters;
 import org.hito.platform.web.HandlerParameters;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanInstantiationException;
@@ -27,7 +27,7 @@ import org.springframework.web.server.ResponseStatusException;
 
 /**
  * Applies the rules for text and dates to a whole input record, with its lists and nested records. The rules are those of
- * {@link UnseenCharacters} and {@link DateRule}. JSON trees are left to the form that validates them.
+ * {@link InvisibleCharacters} and {@link DateRule}. JSON trees are left to the form that validates them.
  */
 final class InputValues {
 
@@ -41,13 +41,13 @@ final class InputValues {
 
     /** The input of a page, without the characters that were pasted by accident. */
     static Object cleaned(Object input) {
-        return new InputValues(UnseenCharacters::clean, (field, value) -> {}).copy("", input);
+        return new InputValues(InvisibleCharacters::clean, (field, value) -> {}).copy("", input);
     }
 
     /** The input with its text normalised. Forbidden characters and impossible dates are added to the errors. */
     static Object checked(Object input, DateRule dates, List<FieldError> errors) {
-        return new InputValues(UnseenCharacters::normalise, (field, value) -> {
-                    if (value instanceof String text && UnseenCharacters.inText(text)) {
+        return new InputValues(InvisibleCharacters::normalise, (field, value) -> {
+                    if (value instanceof String text && InvisibleCharacters.hasForbiddenInText(text)) {
                         errors.add(new FieldError(field, "type", Map.of("kind", "textarea")));
                     } else if (value instanceof LocalDate day) {
                         dates.check(field, day, errors::add);

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
-import org.hito.platform.PastMoment;
+import org.hito.platform.AsOfTime;
 import org.hito.platform.ProblemException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
@@ -57,7 +57,7 @@ class TaggedReads implements HandlerInterceptor, WebMvcConfigurer, ResponseBodyA
     public boolean preHandle(HttpServletRequest request, HttpServletResponse response, Object handler) {
         CommandDefinition<?, ?> command = bySource.obtain()
                 .get(String.valueOf(request.getAttribute(HandlerMapping.BEST_MATCHING_PATTERN_ATTRIBUTE)));
-        if (command != null && Set.of("GET", "HEAD").contains(request.getMethod()) && PastMoment.read() == null) {
+        if (command != null && Set.of("GET", "HEAD").contains(request.getMethod()) && AsOfTime.read() == null) {
             request.setAttribute(STATE, state(command, Target.of(request)));
         }
         return true;

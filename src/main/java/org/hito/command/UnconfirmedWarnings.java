@@ -4,7 +4,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
 import java.util.Map;
 import org.hito.platform.ApiWarning;
-import org.hito.platform.Doubts;
+import org.hito.platform.PlausibilityWarnings;
 import org.springframework.core.annotation.Order;
 import org.springframework.http.server.PathContainer;
 import org.springframework.web.bind.annotation.ControllerAdvice;
@@ -14,7 +14,7 @@ import org.springframework.web.context.request.ServletRequestAttributes;
 import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.util.pattern.PathPatternParser;
 
-/** Rolls back a page's request if the user has not yet confirmed its {@link Doubts}, and shows them for confirmation. */
+/** Rolls back a page's request if the user has not yet confirmed its {@link PlausibilityWarnings}, and shows them for confirmation. */
 public final class UnconfirmedWarnings extends RuntimeException {
 
     /** The parameter that repeats the text of each doubt that the user has read. */
@@ -33,13 +33,13 @@ public final class UnconfirmedWarnings extends RuntimeException {
 
     /** The texts to show. The page sends each of them back as {@code _warned}. */
     public static List<String> texts() {
-        return Doubts.raised().stream().map(ApiWarning::text).toList();
+        return PlausibilityWarnings.raised().stream().map(ApiWarning::text).toList();
     }
 
     /** Asks if the current request was sent to the command's page. Call it in the transaction, after the effect. */
     static <S> void ask(CommandDefinition<S, ?> command, S subject, Target target) {
         Route page = command.page();
-        if (Doubts.raised().isEmpty()
+        if (PlausibilityWarnings.raised().isEmpty()
                 || page == null
                 || !command.route().transactional()
                 || !(RequestContextHolder.getRequestAttributes() instanceof ServletRequestAttributes current)) {

@@ -24,7 +24,7 @@ import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.RegisteredParticipant;
 import org.hito.platform.PageLimit;
 import org.hito.platform.WorkingDays;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -60,7 +60,7 @@ public class InitiativeOverview {
     private final People people;
     private final ParticipantRegister actors;
     private final Documents documents;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
     private final WorkingDays days;
 
     InitiativeOverview(
@@ -73,7 +73,7 @@ public class InitiativeOverview {
             People people,
             ParticipantRegister actors,
             Documents documents,
-            Moments moments,
+            DateFormatter dateFormatter,
             WorkingDays days) {
         this.access = access;
         this.nextSteps = nextSteps;
@@ -84,7 +84,7 @@ public class InitiativeOverview {
         this.people = people;
         this.actors = actors;
         this.documents = documents;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
         this.days = days;
     }
 
@@ -148,6 +148,6 @@ public class InitiativeOverview {
                 .previous()
                 .map(it -> initiative.milestone(it).decided())
                 .orElse(initiative.registeredAt());
-        return days.workingDays(moments.date(began), moments.today());
+        return days.workingDays(dateFormatter.date(began), dateFormatter.today());
     }
 }

@@ -6,7 +6,7 @@ import org.hito.initiative.InitiativeList;
 import org.hito.initiative.MilestonePlan.Move;
 import org.hito.initiative.Phase;
 import org.hito.platform.WorkingDays;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -20,12 +20,12 @@ import org.springframework.stereotype.Component;
 public class MilestoneSlippage {
 
     private final WorkingDays days;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
     private final MessageSource messages;
 
-    MilestoneSlippage(WorkingDays days, Moments moments, MessageSource messages) {
+    MilestoneSlippage(WorkingDays days, DateFormatter dateFormatter, MessageSource messages) {
         this.days = days;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
         this.messages = messages;
     }
 
@@ -42,7 +42,7 @@ public class MilestoneSlippage {
             return "";
         }
         Move move = of(initiative, phase);
-        return move.from().equals(move.to()) ? "" : message("portfolio.moved.first", moments.day(move.from()), by(move));
+        return move.from().equals(move.to()) ? "" : message("portfolio.moved.first", dateFormatter.day(move.from()), by(move));
     }
 
     /** Describes by how many working days the date was postponed or brought forward. */

@@ -12,7 +12,7 @@ import org.hito.council.condition.ConditionList;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionOfTask;
 import org.hito.organisation.enrolment.Enrolments;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.hito.workflow.task.TaskSubjects;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -37,13 +37,13 @@ class SubjectsOfTasks {
     }
 
     @Bean
-    TaskSubjects sessionsOfTasks(SessionOfTask sessions, Bodies bodies, Moments moments) {
+    TaskSubjects sessionsOfTasks(SessionOfTask sessions, Bodies bodies, DateFormatter dateFormatter) {
         return TaskSubjects.together("council-session", ids -> {
             List<Session> all = sessions.all(ids);
             Map<UUID, String> names =
                     bodies.names(all.stream().map(Session::body).collect(toSet()));
             return all.stream()
-                    .collect(toMap(Session::id, it -> names.get(it.body()) + ", " + moments.moment(it.planned())));
+                    .collect(toMap(Session::id, it -> names.get(it.body()) + ", " + dateFormatter.moment(it.planned())));
         });
     }
 }

@@ -15,8 +15,8 @@ import org.hito.form.FormSchema;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.initiative.document.UploadDocument;
-import org.hito.platform.Actor;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.ActingUser;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.MovableClock;
 import org.hito.workflow.task.CompleteTask;
 import org.hito.workflow.task.HandleTask;
@@ -48,7 +48,7 @@ class DemoActionRunner {
     private static final String TO = "answersTo";
 
     private final MovableClock clock;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final People people;
     private final MyTasks tasks;
     private final HandleTask handle;
@@ -63,7 +63,7 @@ class DemoActionRunner {
 
     DemoActionRunner(
             MovableClock clock,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             People people,
             MyTasks tasks,
             HandleTask handle,
@@ -73,7 +73,7 @@ class DemoActionRunner {
             JsonMapper json,
             @Value("${hito.zone}") ZoneId zone) {
         this.clock = clock;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.people = people;
         this.tasks = tasks;
         this.handle = handle;
@@ -124,7 +124,7 @@ class DemoActionRunner {
         last = moment.isAfter(last) ? moment : last.plus(A_MOMENT);
         next = last.plus(BETWEEN_ACTS);
         clock.moveTo(last);
-        return currentActor.as(Actor.person(id(username)), act);
+        return currentUser.as(ActingUser.person(id(username)), act);
     }
 
     void run(String username, Instant moment, Runnable act) {
@@ -140,7 +140,7 @@ class DemoActionRunner {
     }
 
     List<TaskView> open(String username, UUID initiative) {
-        return currentActor.as(Actor.person(id(username)), () -> tasks.page(initiative, MyTasks.Scope.BOTH, null, 50)
+        return currentUser.as(ActingUser.person(id(username)), () -> tasks.page(initiative, MyTasks.Scope.BOTH, null, 50)
                 .items());
     }
 

@@ -4,8 +4,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.initiative.InitiativeList;
-import org.hito.platform.Actor;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.ActingUser;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.PageLimit;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
@@ -18,21 +18,21 @@ class DemoInitiatives {
     private static final String DIRECTOR = "director";
 
     private final DemoActionRunner acts;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final InitiativeList list;
     private final Map<String, UUID> ids = new HashMap<>();
 
-    DemoInitiatives(DemoActionRunner acts, CurrentActor currentActor, InitiativeList list) {
+    DemoInitiatives(DemoActionRunner acts, CurrentUser currentUser, InitiativeList list) {
         this.acts = acts;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.list = list;
     }
 
     UUID named(String name) {
         if (!ids.containsKey(name)) {
-            currentActor
+            currentUser
                     .as(
-                            Actor.person(acts.id(DIRECTOR)),
+                            ActingUser.person(acts.id(DIRECTOR)),
                             () -> list.page(InitiativeList.Filter.ALL, null, PageLimit.DEFAULT))
                     .items()
                     .forEach(it -> ids.put(it.name(), it.id()));

@@ -24,7 +24,7 @@ import org.hito.firms.service.Services;
 import org.hito.identity.PeopleRegister;
 import org.hito.organisation.register.Organisations;
 import org.hito.platform.PageLimit;
-import org.hito.platform.RefusalLog;
+import org.hito.platform.RejectionLog;
 import org.hito.workflow.task.FormCommands;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
@@ -57,7 +57,7 @@ class DemoOperations {
     private final DemoAnchors anchors;
     private final DemoCommitments commitments;
     private final DemoInitiatives initiatives;
-    private final RefusalLog refusals;
+    private final RejectionLog refusals;
     private final TransactionTemplate attempt;
     private final Services services;
     private final Map<String, String> registered = new HashMap<>();
@@ -75,7 +75,7 @@ class DemoOperations {
             DemoAnchors anchors,
             DemoCommitments commitments,
             DemoInitiatives initiatives,
-            RefusalLog refusals,
+            RejectionLog refusals,
             Services services,
             PlatformTransactionManager transactions,
             FormCommands commands) {
@@ -147,7 +147,7 @@ class DemoOperations {
             attempt.executeWithoutResult(
                     status -> commands.submit(DeliverService.class, initiative, delivery(initiative, it)));
         } catch (ServiceAlreadyGiven refusal) {
-            refusals.refused(refusal.type(), "POST", "/api/service-deliveries", refusal.detail(), List.of(), ORIGIN);
+            refusals.logRejection(refusal.type(), "POST", "/api/service-deliveries", refusal.detail(), List.of(), ORIGIN);
             return;
         }
         throw new IllegalStateException("Nothing refused the delivery of " + it.of());

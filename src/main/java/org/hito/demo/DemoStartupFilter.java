@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.util.Locale;
 import java.util.Map;
 import org.hito.platform.web.Assets;
-import org.hito.platform.web.Paths;
+import org.hito.platform.web.RequestPaths;
 import org.springframework.context.MessageSource;
 import org.springframework.context.annotation.Profile;
 import org.springframework.core.Ordered;
@@ -44,7 +44,7 @@ class DemoStartupFilter extends OncePerRequestFilter {
     @Override
     protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws ServletException, IOException {
-        String path = Paths.asked(request);
+        String path = RequestPaths.of(request);
         if (progress.isComplete() || path.startsWith("/assets/") || path.equals("/actuator/health")) {
             chain.doFilter(request, response);
             return;

@@ -7,7 +7,7 @@ import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.InputStreamSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -19,14 +19,14 @@ import org.springframework.stereotype.Component;
 public class DocumentStore {
 
     private final FileCheck check;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final AuditLog auditLog;
     private final JdbcClient jdbc;
     private final Clock clock;
 
-    DocumentStore(FileCheck check, CurrentActor currentActor, AuditLog auditLog, JdbcClient jdbc, Clock clock) {
+    DocumentStore(FileCheck check, CurrentUser currentUser, AuditLog auditLog, JdbcClient jdbc, Clock clock) {
         this.check = check;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.auditLog = auditLog;
         this.jdbc = jdbc;
         this.clock = clock;
@@ -47,7 +47,7 @@ public class DocumentStore {
                 file.mediaType(),
                 file.size(),
                 file.sha256(),
-                currentActor.person(),
+                currentUser.person(),
                 now,
                 null);
         file.store(bytes -> insert(document, bytes));

@@ -19,9 +19,9 @@ import org.apache.tika.Tika;
 import org.hito.platform.BadInput;
 import org.hito.platform.Sha256;
 import org.hito.platform.file.FileNames;
-import org.hito.platform.file.OfficePackage;
-import org.hito.platform.file.OldOffice;
-import org.hito.platform.file.TextLetters;
+import org.hito.platform.file.OfficeFileValidator;
+import org.hito.platform.file.LegacyOfficeDetector;
+import org.hito.platform.file.TextEncoding;
 import org.hito.platform.file.TextScan;
 import org.hito.platform.file.WrongFileType;
 import org.springframework.core.io.InputStreamSource;
@@ -79,10 +79,10 @@ public class FileCheck {
     FileType check(String name, InputStreamSource content) throws IOException {
         String extension = FileType.extension(name);
         if (WITH_MACROS.contains(extension)) {
-            throw new WrongFileType(OfficePackage.MACROS, name);
+            throw new WrongFileType(OfficeFileValidator.MACROS, name);
         }
         if (OLD_OFFICE.contains(extension)) {
-            throw new WrongFileType(OldOffice.REFUSED, name);
+            throw new WrongFileType(LegacyOfficeDetector.REFUSED, name);
         }
         TextScan bytes = TextScan.ofBytes(content, MARKERS, List.of(HTML, SCRIPT));
         FileType named = (FileType.hasExtension(name) ? FileType.ofName(name) : detect(bytes))
@@ -122,13 +122,13 @@ public class FileCheck {
             return Optional.of("problem.file-virus");
         }
         if (type.main != null) {
-            return OfficePackage.wrong(name, content, type.main, MAX_UNPACKED);
+            return OfficeFileValidator.rejectionReason(name, content, type.main, MAX_UNPACKED);
         }
         if (type == FileType.PDF) {
             return pdf(bytes);
         }
         boolean fits = type.plain() ? text(content, bytes) : image(bytes).isPresent();
-        return fits ? Optional.empty() : Optional.of(OfficePackage.OTHER);
+        return fits ? Optional.empty() : Optional.of(OfficeFileValidator.OTHER);
     }
 
     /** A PDF has nothing before its header, no room for another file after its end, and no active content. */
@@ -138,7 +138,7 @@ public class FileCheck {
                 && !bytes.contains(HTML)
                 && tika.join().detect(head(bytes)).equals(FileType.PDF.mediaType);
         if (!whole) {
-            return Optional.of(OfficePackage.OTHER);
+            return Optional.of(OfficeFileValidator.OTHER);
         }
         if (ACTS.stream().anyMatch(bytes::contains)) {
             return Optional.of("problem.file-acts");
@@ -151,7 +151,7 @@ public class FileCheck {
         Optional<TextScan> unicode = unicode(content, bytes);
         TextScan text = unicode.orElse(bytes);
         String detected =
-                tika.join().detect(TextLetters.withoutMark(text.head()).getBytes(StandardCharsets.UTF_8));
+                tika.join().detect(TextEncoding.withoutBom(text.head()).getBytes(StandardCharsets.UTF_8));
         return !text.contains(NUL)
                 && (unicode.isPresent() || !bytes.hasControlCharacter())
                 && (detected.equals("text/plain") || detected.equals("application/octet-stream"))
@@ -162,7 +162,7 @@ public class FileCheck {
     private static Optional<TextScan> unicode(InputStreamSource content, TextScan bytes) throws IOException {
         try {
             return Optional.of(TextScan.of(
-                    content, TextLetters.decoder(head(bytes), bytes.length()), List.of(NUL), List.of(SCRIPT)));
+                    content, TextEncoding.decoder(head(bytes), bytes.length()), List.of(NUL), List.of(SCRIPT)));
         } catch (CharacterCodingException notUnicode) {
             return Optional.empty();
         }

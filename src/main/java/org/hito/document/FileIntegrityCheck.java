@@ -13,7 +13,7 @@ import org.hito.audit.RecordCheck;
 import org.hito.audit.record.PageFiles;
 import org.hito.platform.AfterRequest;
 import org.hito.platform.Ids;
-import org.hito.platform.past.Past;
+import org.hito.platform.past.AsOfReader;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -28,13 +28,13 @@ public class FileIntegrityCheck {
 
     private final History history;
     private final RecordCheck records;
-    private final Past past;
+    private final AsOfReader asOfReader;
     private final JdbcClient jdbc;
 
-    FileIntegrityCheck(History history, RecordCheck records, Past past, JdbcClient jdbc) {
+    FileIntegrityCheck(History history, RecordCheck records, AsOfReader asOfReader, JdbcClient jdbc) {
         this.history = history;
         this.records = records;
-        this.past = past;
+        this.asOfReader = asOfReader;
         this.jdbc = jdbc;
     }
 
@@ -43,7 +43,7 @@ public class FileIntegrityCheck {
      * current content even for an as-of date, because that is what is served.
      */
     public Set<String> changed(UUID initiative, Collection<String> ids) {
-        return past.now(() -> changedNow(initiative, ids));
+        return asOfReader.now(() -> changedNow(initiative, ids));
     }
 
     private Set<String> changedNow(UUID initiative, Collection<String> ids) {

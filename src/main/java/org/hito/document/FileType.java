@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.hito.platform.file.OfficePackage;
+import org.hito.platform.file.OfficeFileValidator;
 import org.jspecify.annotations.Nullable;
 
 /** The file types allowed as evidence, by extension. The content must match the type. */
@@ -15,11 +15,11 @@ enum FileType {
     WEBP("image/webp", null, "webp"),
     HEIC("image/heic", null, "heic", "heif"),
     DOCX("application/vnd.openxmlformats-officedocument.wordprocessingml.document", "word/document.xml", "docx"),
-    XLSX("application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", OfficePackage.WORKBOOK, "xlsx"),
+    XLSX("application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", OfficeFileValidator.WORKBOOK, "xlsx"),
     PPTX("application/vnd.openxmlformats-officedocument.presentationml.presentation", "ppt/presentation.xml", "pptx"),
-    ODT("application/vnd.oasis.opendocument.text", OfficePackage.OPEN_DOCUMENT, "odt"),
-    ODS("application/vnd.oasis.opendocument.spreadsheet", OfficePackage.OPEN_DOCUMENT, "ods"),
-    ODP("application/vnd.oasis.opendocument.presentation", OfficePackage.OPEN_DOCUMENT, "odp"),
+    ODT("application/vnd.oasis.opendocument.text", OfficeFileValidator.OPEN_DOCUMENT, "odt"),
+    ODS("application/vnd.oasis.opendocument.spreadsheet", OfficeFileValidator.OPEN_DOCUMENT, "ods"),
+    ODP("application/vnd.oasis.opendocument.presentation", OfficeFileValidator.OPEN_DOCUMENT, "odp"),
     CSV("text/csv", null, "csv"),
     TEXT("text/plain", null, "txt");
 
@@ -59,7 +59,7 @@ enum FileType {
 
     /** Text that an office file of this type stores uncompressed: its media type or the name of its main part. */
     Optional<String> marker() {
-        return Optional.ofNullable(OfficePackage.OPEN_DOCUMENT.equals(main) ? mediaType : main);
+        return Optional.ofNullable(OfficeFileValidator.OPEN_DOCUMENT.equals(main) ? mediaType : main);
     }
 
     boolean image() {

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import org.hito.form.ValueCheck.Rejection;
 import org.hito.form.ValueCheck.Result;
-import org.hito.platform.UnseenCharacters;
+import org.hito.platform.InvisibleCharacters;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -66,6 +66,6 @@ record FieldUnderCheck(FormField field, boolean complete) {
     }
 
     static boolean blank(JsonNode node) {
-        return node.isString() && UnseenCharacters.isBlank(node.stringValue());
+        return node.isString() && InvisibleCharacters.isBlank(node.stringValue());
     }
 }

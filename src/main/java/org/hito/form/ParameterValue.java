@@ -10,7 +10,7 @@ import org.hito.form.typed.PlainText;
 import org.hito.form.typed.TypedAmount;
 import org.hito.form.typed.TypedQuantity;
 import org.hito.form.typed.TypedText;
-import org.hito.platform.UnseenCharacters;
+import org.hito.platform.InvisibleCharacters;
 import org.springframework.context.i18n.LocaleContextHolder;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -29,7 +29,7 @@ final class ParameterValue {
             return Optional.empty();
         }
         List<String> entered =
-                sent.stream().filter(value -> !UnseenCharacters.isBlank(value)).toList();
+                sent.stream().filter(value -> !InvisibleCharacters.isBlank(value)).toList();
         return Optional.of(
                 switch (field.type()) {
                     case CHECKBOX -> tick(entered);

@@ -72,7 +72,7 @@ final class TextCheck {
     private static @Nullable TaxId mistyped(FormField field, String text) {
         return NAMING.contains(field.properties().getOrDefault(TypedText.PROPERTY, ""))
                 ? TaxId.read(text)
-                        .filter(it -> !it.right())
+                        .filter(it -> !it.hasValidCheckDigit())
                         .map(TaxId.Typed::taxId)
                         .orElse(null)
                 : null;

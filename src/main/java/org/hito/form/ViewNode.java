@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.form.typed.TypedAmount;
 import org.hito.form.typed.TypedText;
-import org.hito.platform.web.AmountWords;
+import org.hito.platform.web.LargeAmountFormatter;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -272,10 +272,10 @@ public record ViewNode(
         return field.money();
     }
 
-    /** The amount of a money field in words; empty if it is small or is no amount. See {@link AmountWords#of}. */
+    /** The amount of a money field in words; empty if it is small or is no amount. See {@link LargeAmountFormatter#of}. */
     public String inWords(String scales, Locale locale) {
         return TypedAmount.read(value, decimals(), unit())
-                .map(it -> AmountWords.of(it, scales, locale))
+                .map(it -> LargeAmountFormatter.of(it, scales, locale))
                 .orElse("");
     }
 

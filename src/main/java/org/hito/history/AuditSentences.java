@@ -14,8 +14,8 @@ import org.hito.audit.HistoryEntry;
 import org.hito.council.item.ItemTitles;
 import org.hito.platform.Ids;
 import org.hito.platform.web.Amounts;
-import org.hito.platform.web.Moments;
-import org.hito.platform.web.Phrases;
+import org.hito.platform.web.DateFormatter;
+import org.hito.platform.web.MessageFormatter;
 import org.hito.workflow.engine.Models;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
@@ -127,9 +127,9 @@ public class AuditSentences {
     private static final Pattern FINGERPRINT = Pattern.compile("[0-9a-f]{64}");
     private static final int SHOWN = 12;
 
-    private final Phrases phrases;
+    private final MessageFormatter messageFormatter;
     private final Models models;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
     private final Amounts amounts;
     private final ItemTitles titles;
     private final RejectionTexts refusals;
@@ -138,18 +138,18 @@ public class AuditSentences {
     private final MessageSource messages;
 
     AuditSentences(
-            Phrases phrases,
+            MessageFormatter messageFormatter,
             Models models,
-            Moments moments,
+            DateFormatter dateFormatter,
             Amounts amounts,
             ItemTitles titles,
             RejectionTexts refusals,
             FormLabels forms,
             UrlDescriber paths,
             MessageSource messages) {
-        this.phrases = phrases;
+        this.messageFormatter = messageFormatter;
         this.models = models;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
         this.amounts = amounts;
         this.titles = titles;
         this.refusals = refusals;
@@ -190,7 +190,7 @@ public class AuditSentences {
             forms.title(String.valueOf(data.get(FORM))).ifPresent(it -> told.put(FORM, it));
         }
         told.put("actor", actor == null ? text("audit.process", "") : actor);
-        return phrases.say(key(entry, data, told), told).strip();
+        return messageFormatter.format(key(entry, data, told), told).strip();
     }
 
     /** Replaces an id with its name, or with nothing if it no longer has one. */
@@ -257,7 +257,7 @@ public class AuditSentences {
             String otherwise = text(TYPES.getOrDefault(key, "status") + "." + plain, text("status." + plain, plain));
             return text(type + "." + plain, otherwise);
         }
-        return moments.said(plain);
+        return dateFormatter.formatIfDate(plain);
     }
 
     private static boolean isLong(Number number) {

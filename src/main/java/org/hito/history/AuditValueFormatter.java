@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.hito.platform.web.AllTexts;
+import org.hito.platform.web.SearchableMessageSource;
 import org.hito.workflow.engine.Models;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -39,7 +39,7 @@ public class AuditValueFormatter {
     private final FormLabels forms;
     private final Models models;
     private final EntryLabels labels;
-    private final AllTexts texts;
+    private final SearchableMessageSource texts;
 
     /** All message keys of each constant. They do not change while Hito runs. */
     private volatile Map<String, List<String>> constants = Map.of();
@@ -50,7 +50,7 @@ public class AuditValueFormatter {
             FormLabels forms,
             Models models,
             EntryLabels labels,
-            AllTexts texts) {
+            SearchableMessageSource texts) {
         this.sentences = sentences;
         this.refusals = refusals;
         this.forms = forms;
@@ -171,7 +171,7 @@ public class AuditValueFormatter {
 
     private Map<String, List<String>> constants() {
         if (constants.isEmpty()) {
-            constants = texts.behind("").stream()
+            constants = texts.keySuffixes("").stream()
                     .filter(it -> CONSTANT.matcher(last(it)).matches())
                     .collect(Collectors.groupingBy(AuditValueFormatter::last));
         }

@@ -21,7 +21,7 @@ import org.hito.audit.History.EntryRef;
 import org.hito.audit.record.PageFiles;
 import org.hito.history.InitiativeHistory.DescribedEntry;
 import org.hito.platform.Ids;
-import org.hito.platform.past.Past;
+import org.hito.platform.past.AsOfReader;
 import org.hito.workflow.engine.Models;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
@@ -71,7 +71,7 @@ public class DifferenceFormatter {
     private final AuditValueFormatter values;
     private final StoredIdNames names;
     private final EntryCheck check;
-    private final Past past;
+    private final AsOfReader asOfReader;
     private final MessageSource messages;
     private final JsonMapper json;
     private final Models models;
@@ -84,7 +84,7 @@ public class DifferenceFormatter {
             AuditValueFormatter values,
             StoredIdNames names,
             EntryCheck check,
-            Past past,
+            AsOfReader asOfReader,
             MessageSource messages,
             JsonMapper json,
             Models models) {
@@ -96,7 +96,7 @@ public class DifferenceFormatter {
         this.values = values;
         this.names = names;
         this.check = check;
-        this.past = past;
+        this.asOfReader = asOfReader;
         this.messages = messages;
         this.json = json;
     }
@@ -206,7 +206,7 @@ public class DifferenceFormatter {
      * only a later entry records.
      */
     public Set<EntryRef> alteredEntries(Collection<EntryRef> places) {
-        return past.now(() -> check.flaws(places)).keySet();
+        return asOfReader.now(() -> check.flaws(places)).keySet();
     }
 
     /** Loads the audit entries of these differences, with their sentences. */

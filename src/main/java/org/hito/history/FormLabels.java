@@ -13,8 +13,8 @@ import org.hito.form.FormField;
 import org.hito.form.FormSchema;
 import org.hito.form.UnsupportedFormSchemaException;
 import org.hito.platform.NotFound;
-import org.hito.platform.ReadOnce;
-import org.hito.platform.SearchWords;
+import org.hito.platform.RequestCache;
+import org.hito.platform.SearchPatterns;
 import org.hito.workflow.engine.DeployedForms;
 import org.hito.workflow.task.FormTextSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -47,7 +47,7 @@ public class FormLabels {
     /** The title of a chamber's own form in its latest version, or else the id. Unlike {@link #title}, it queries. */
     String ownTitle(String id) {
         try {
-            DeployedForms.DeployedForm form = ReadOnce.read(new OwnForm(id), () -> deployed.latest(id));
+            DeployedForms.DeployedForm form = RequestCache.read(new OwnForm(id), () -> deployed.latest(id));
             return form.schema()
                     .localised(texts.of(form, LocaleContextHolder.getLocale()))
                     .title();
@@ -61,7 +61,7 @@ public class FormLabels {
     /** Returns the ids of the forms whose title contains this word, given in lower case and without accents. */
     public List<String> idsMatching(String word) {
         return labels().titles.entrySet().stream()
-                .filter(it -> SearchWords.plain(it.getValue()).contains(word))
+                .filter(it -> SearchPatterns.plain(it.getValue()).contains(word))
                 .map(Map.Entry::getKey)
                 .toList();
     }

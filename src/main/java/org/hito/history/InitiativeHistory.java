@@ -26,7 +26,7 @@ import org.hito.initiative.Initiatives;
 import org.hito.initiative.Phase;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
-import org.hito.platform.past.Past;
+import org.hito.platform.past.AsOfReader;
 import org.hito.project.register.Projects;
 import org.hito.workflow.task.TaskThings;
 import org.jspecify.annotations.Nullable;
@@ -88,7 +88,7 @@ public class InitiativeHistory {
     private final AuditSentences sentences;
     private final TaskThings things;
     private final ItemTitles titles;
-    private final Past past;
+    private final AsOfReader asOfReader;
     private final Initiatives initiatives;
 
     InitiativeHistory(
@@ -103,7 +103,7 @@ public class InitiativeHistory {
             AuditSentences sentences,
             TaskThings things,
             ItemTitles titles,
-            Past past,
+            AsOfReader asOfReader,
             Initiatives initiatives) {
         this.history = history;
         this.sight = sight;
@@ -116,7 +116,7 @@ public class InitiativeHistory {
         this.sentences = sentences;
         this.things = things;
         this.titles = titles;
-        this.past = past;
+        this.asOfReader = asOfReader;
         this.initiatives = initiatives;
     }
 
@@ -130,7 +130,7 @@ public class InitiativeHistory {
     @Transactional(readOnly = true)
     public DescribedEntry entry(UUID id, String seq) {
         Initiative initiative = access.visible(id);
-        HistoryEntry entry = past.one(HistoryEntry::at, () -> history.entry(AuditStream.initiative(id), number(seq))
+        HistoryEntry entry = asOfReader.one(HistoryEntry::at, () -> history.entry(AuditStream.initiative(id), number(seq))
                 .orElseThrow(() -> new NotFound("problem.entry-not-found")));
         return describe(List.of(entry), sight.on(initiative)).get(0);
     }

@@ -20,7 +20,7 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeYears;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageLimit;
-import org.hito.platform.past.Past;
+import org.hito.platform.past.AsOfReader;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAccess;
 import org.hito.workflow.engine.Models;
@@ -98,7 +98,7 @@ public class LiveDiagram {
     private final HistoryRedactor sight;
     private final ProjectAccess projects;
     private final InitiativeYears years;
-    private final Past past;
+    private final AsOfReader asOfReader;
     private final TaskAssigneeFinder taskAssigneeFinder;
 
     LiveDiagram(
@@ -111,7 +111,7 @@ public class LiveDiagram {
             HistoryRedactor sight,
             ProjectAccess projects,
             InitiativeYears years,
-            Past past,
+            AsOfReader asOfReader,
             TaskAssigneeFinder taskAssigneeFinder) {
         this.processes = processes;
         this.models = models;
@@ -122,7 +122,7 @@ public class LiveDiagram {
         this.sight = sight;
         this.projects = projects;
         this.years = years;
-        this.past = past;
+        this.asOfReader = asOfReader;
         this.taskAssigneeFinder = taskAssigneeFinder;
     }
 
@@ -282,7 +282,7 @@ public class LiveDiagram {
 
     /** Returns the processes from the root down to this one; 404 if it belongs to another lifecycle. */
     private List<ProcessNode> ancestry(Lifecycle lifecycle, @Nullable String process) {
-        return past.one(LiveDiagram::began, () -> findAncestry(lifecycle, process));
+        return asOfReader.one(LiveDiagram::began, () -> findAncestry(lifecycle, process));
     }
 
     /** Returns when the last process began: when it left its start event, which happens at once. */

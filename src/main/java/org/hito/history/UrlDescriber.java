@@ -9,7 +9,7 @@ import org.hito.audit.record.Aspect;
 import org.hito.audit.record.RecordTypes;
 import org.hito.platform.Ids;
 import org.hito.platform.web.AsOfPaths;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -26,13 +26,13 @@ class UrlDescriber {
     private static final int LONGEST = 80;
 
     private final MessageSource messages;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
     private final RecordTypes types;
     private final AsOfPaths asOf;
 
-    UrlDescriber(MessageSource messages, Moments moments, RecordTypes types, AsOfPaths asOf) {
+    UrlDescriber(MessageSource messages, DateFormatter dateFormatter, RecordTypes types, AsOfPaths asOf) {
         this.messages = messages;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
         this.types = types;
         this.asOf = asOf;
     }
@@ -111,7 +111,7 @@ class UrlDescriber {
                                 .getQueryParams()
                                 .getFirst(AsOfPaths.AT))
                         .filter(it -> !it.isBlank())
-                        .map(moments::said)
+                        .map(dateFormatter::formatIfDate)
                 : Optional.empty();
     }
 

@@ -9,7 +9,7 @@ import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.NotFound;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -29,14 +29,14 @@ public class CalendarFeedTokens {
 
     private final JdbcClient jdbc;
     private final People people;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final AuditLog auditLog;
     private final Clock clock;
 
-    CalendarFeedTokens(JdbcClient jdbc, People people, CurrentActor currentActor, AuditLog auditLog, Clock clock) {
+    CalendarFeedTokens(JdbcClient jdbc, People people, CurrentUser currentUser, AuditLog auditLog, Clock clock) {
         this.jdbc = jdbc;
         this.people = people;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.auditLog = auditLog;
         this.clock = clock;
     }
@@ -51,7 +51,7 @@ public class CalendarFeedTokens {
                         ON CONFLICT (person) DO UPDATE
                           SET hash = excluded.hash, language = excluded.language, created_at = excluded.created_at
                         """)
-                .param("person", currentActor.person())
+                .param("person", currentUser.person())
                 .param("hash", SecretToken.hash(secret))
                 .param("language", language.getLanguage())
                 .param("now", PeopleQueries.utc(clock.instant()))
@@ -63,7 +63,7 @@ public class CalendarFeedTokens {
     @Transactional
     public void withdraw() {
         int gone = jdbc.sql("DELETE FROM calendar_address WHERE person = ?")
-                .param(currentActor.person())
+                .param(currentUser.person())
                 .update();
         if (gone == 0) {
             throw new NotFound("problem.calendar-address-not-found");
@@ -74,7 +74,7 @@ public class CalendarFeedTokens {
     /** Returns when the current user created their URL, if they have one. */
     public Optional<Instant> since() {
         return jdbc.sql("SELECT created_at FROM calendar_address WHERE person = ?")
-                .param(currentActor.person())
+                .param(currentUser.person())
                 .query((row, n) -> row.getObject(1, OffsetDateTime.class).toInstant())
                 .optional();
     }

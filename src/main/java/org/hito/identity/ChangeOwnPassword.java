@@ -9,7 +9,7 @@ import org.hito.command.None;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.command.Versioned;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
 import org.hito.platform.Verbatim;
 import org.jspecify.annotations.Nullable;
@@ -41,12 +41,12 @@ public class ChangeOwnPassword
 
     private final PasswordChange passwords;
     private final AccountVersions versions;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
 
-    ChangeOwnPassword(PasswordChange passwords, AccountVersions versions, CurrentActor currentActor) {
+    ChangeOwnPassword(PasswordChange passwords, AccountVersions versions, CurrentUser currentUser) {
         this.passwords = passwords;
         this.versions = versions;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
     }
 
     /** The target of a change in a browser, whose session stays open. */
@@ -72,7 +72,7 @@ public class ChangeOwnPassword
 
     @Override
     public Object state(Session session) {
-        return versions.state(currentActor.person());
+        return versions.state(currentUser.person());
     }
 
     @Override

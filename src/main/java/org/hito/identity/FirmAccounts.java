@@ -4,7 +4,7 @@ import java.time.Clock;
 import java.util.UUID;
 import org.hito.audit.AuditLog;
 import org.hito.platform.NotFound;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -53,7 +53,7 @@ public class FirmAccounts {
 
     @Transactional(propagation = Propagation.MANDATORY)
     public UUID open(FirmNames.Firm firm, String displayName, String email) {
-        String username = usernames.of(PlainName.withoutLegalForm(firm.name()), "firm");
+        String username = usernames.of(NameNormaliser.withoutLegalForm(firm.name()), "firm");
         Person person = new Person(
                 UUID.randomUUID(), username, displayName, email, null, true, demo.on(), clock.instant(), null);
         person.organisation = firm.id();

@@ -6,10 +6,10 @@ import java.time.Clock;
 import java.util.Locale;
 import java.util.UUID;
 import org.hito.audit.AuditLog;
-import org.hito.platform.Actor;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.ActingUser;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.NotFound;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.platform.idempotency.Idempotency;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -42,7 +42,7 @@ public class FirstAdministrator implements ApplicationRunner {
     private final JdbcClient jdbc;
     private final TransactionTemplate transaction;
     private final AuditLog auditLog;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final Clock clock;
 
     FirstAdministrator(
@@ -55,7 +55,7 @@ public class FirstAdministrator implements ApplicationRunner {
             JdbcClient jdbc,
             TransactionTemplate transaction,
             AuditLog auditLog,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             Clock clock) {
         this.token = token;
         this.demo = demo;
@@ -66,7 +66,7 @@ public class FirstAdministrator implements ApplicationRunner {
         this.jdbc = jdbc;
         this.transaction = transaction;
         this.auditLog = auditLog;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.clock = clock;
     }
 
@@ -118,7 +118,7 @@ public class FirstAdministrator implements ApplicationRunner {
                 clock.instant(),
                 null);
         person.give(Role.ADMINISTRATOR);
-        currentActor.as(Actor.person(person.id), () -> {
+        currentUser.as(ActingUser.person(person.id), () -> {
             transaction.executeWithoutResult(status -> insert(person));
             return person;
         });
@@ -132,7 +132,7 @@ public class FirstAdministrator implements ApplicationRunner {
                 .query((row, n) -> n)
                 .list();
         if (!isOpen()) {
-            throw StateMoved.slip("problem.first-administrator-made");
+            throw StateConflict.harmless("problem.first-administrator-made");
         }
         people.save(person);
         auditLog.record(PeopleRegister.added("identity.first-administrator-made", person));

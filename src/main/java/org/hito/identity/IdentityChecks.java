@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.NotAllowed;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
@@ -25,12 +25,12 @@ public class IdentityChecks {
     private static final String PASSED = IdentityChecks.class.getName();
 
     private final ObjectProvider<IdentityCheckSource> sources;
-    private final CurrentActor actor;
+    private final CurrentUser currentUser;
     private final Clock clock;
 
-    IdentityChecks(ObjectProvider<IdentityCheckSource> sources, CurrentActor actor, Clock clock) {
+    IdentityChecks(ObjectProvider<IdentityCheckSource> sources, CurrentUser currentUser, Clock clock) {
         this.sources = sources;
-        this.actor = actor;
+        this.currentUser = currentUser;
         this.clock = clock;
     }
 
@@ -40,7 +40,7 @@ public class IdentityChecks {
     public List<IdentityCheckSource.Offer> offers() {
         return session().stream()
                 .map(it -> Instant.ofEpochMilli(it.getCreationTime()))
-                .flatMap(signedInAt -> sources.stream().flatMap(it -> it.offers(actor.person(), signedInAt).stream()))
+                .flatMap(signedInAt -> sources.stream().flatMap(it -> it.offers(currentUser.person(), signedInAt).stream()))
                 .toList();
     }
 
@@ -56,13 +56,13 @@ public class IdentityChecks {
         session()
                 .orElseThrow()
                 .setAttribute(
-                        PASSED, new Passed(actor.person(), URI.create(page).getPath(), check, clock.instant()));
+                        PASSED, new Passed(currentUser.person(), URI.create(page).getPath(), check, clock.instant()));
     }
 
     public Optional<IdentityCheck> passedFor(String page) {
         return session()
                 .map(it -> (Passed) it.getAttribute(PASSED))
-                .filter(it -> it.person().equals(actor.person())
+                .filter(it -> it.person().equals(currentUser.person())
                         && it.page().equals(page)
                         && clock.instant().isBefore(it.at().plus(LIFETIME)))
                 .map(Passed::check);

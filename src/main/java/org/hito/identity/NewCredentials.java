@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.springframework.stereotype.Component;
 
 /**
@@ -24,7 +24,7 @@ public class NewCredentials {
     private final PasswordConfirmation password;
     private final AccountMail mail;
     private final People people;
-    private final CurrentActor actor;
+    private final CurrentUser currentUser;
     private final Clock clock;
 
     NewCredentials(
@@ -32,13 +32,13 @@ public class NewCredentials {
             PasswordConfirmation password,
             AccountMail mail,
             People people,
-            CurrentActor actor,
+            CurrentUser currentUser,
             Clock clock) {
         this.checks = checks;
         this.password = password;
         this.mail = mail;
         this.people = people;
-        this.actor = actor;
+        this.currentUser = currentUser;
         this.clock = clock;
     }
 
@@ -60,7 +60,7 @@ public class NewCredentials {
                 || IdentityChecks.session()
                         .map(it -> (Proof) it.getAttribute(PROOF))
                         .filter(it -> clock.instant().isBefore(it.at().plus(IdentityChecks.LIFETIME)))
-                        .filter(it -> proves(actor.person(), it.method()))
+                        .filter(it -> proves(currentUser.person(), it.method()))
                         .isPresent();
     }
 

@@ -8,8 +8,8 @@ import java.util.UUID;
 import org.hito.audit.AuditLog;
 import org.hito.command.EntityTags;
 import org.hito.command.Target;
-import org.hito.platform.Actor;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.ActingUser;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.NotFound;
 import org.hito.platform.idempotency.Idempotency;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +37,7 @@ public class PasswordChange {
     private final OpenSessions sessions;
     private final Tokens tokens;
     private final AuditLog auditLog;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final IdentitySettings settings;
     private final Clock clock;
     private final TransactionTemplate transaction;
@@ -53,7 +53,7 @@ public class PasswordChange {
             OpenSessions sessions,
             Tokens tokens,
             AuditLog auditLog,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             IdentitySettings settings,
             Clock clock,
             TransactionTemplate transaction,
@@ -67,7 +67,7 @@ public class PasswordChange {
         this.sessions = sessions;
         this.tokens = tokens;
         this.auditLog = auditLog;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.settings = settings;
         this.clock = clock;
         this.transaction = transaction;
@@ -94,7 +94,7 @@ public class PasswordChange {
 
     /** @param session id of the session that stays open, or null */
     void changeOwn(String current, String fresh, @Nullable String session) {
-        Person person = person(currentActor.person());
+        Person person = person(currentUser.person());
         Idempotency.prepare(() -> throttle.requireAttemptAllowed(person.username, "own password"));
         String hash = person.passwordHash;
         if (hash == null || SignIn.tooLong(current) || !passwords.matches(current, hash)) {
@@ -173,7 +173,7 @@ public class PasswordChange {
         Person person = person(id);
         person.passwordTrustedFrom = trustedFrom;
         rules.check().password("password", fresh, person.username).enforce();
-        currentActor.as(Actor.person(id), () -> {
+        currentUser.as(ActingUser.person(id), () -> {
             set(person, fresh, null, "identity.password-changed", also);
             return person;
         });
@@ -217,7 +217,7 @@ public class PasswordChange {
     }
 
     private boolean isActing(UUID id) {
-        return id.equals(currentActor.get().person());
+        return id.equals(currentUser.get().person());
     }
 
     private Person person(UUID id) {

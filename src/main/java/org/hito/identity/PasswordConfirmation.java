@@ -2,7 +2,7 @@ package org.hito.identity;
 
 import java.time.Clock;
 import java.util.UUID;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.ProblemException;
 import org.springframework.security.crypto.password.PasswordEncoder;
 import org.springframework.stereotype.Component;
@@ -18,7 +18,7 @@ public class PasswordConfirmation {
     private final PasswordEncoder passwords;
     private final PersonRules rules;
     private final SignInThrottle throttle;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final Clock clock;
 
     PasswordConfirmation(
@@ -26,24 +26,24 @@ public class PasswordConfirmation {
             PasswordEncoder passwords,
             PersonRules rules,
             SignInThrottle throttle,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             Clock clock) {
         this.people = people;
         this.passwords = passwords;
         this.rules = rules;
         this.throttle = throttle;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.clock = clock;
     }
 
     /**
      * Whether this is the current user's password. Always false for a user who has no password.
      *
-     * @throws org.hito.platform.TooMany after too many failures
+     * @throws org.hito.platform.TooManyRequests after too many failures
      * @throws InvalidAccountData if the password is right, but was recently set through a mailed link
      */
     public boolean isOfActing(String typed) {
-        Person person = people.findById(currentActor.person()).orElseThrow();
+        Person person = people.findById(currentUser.person()).orElseThrow();
         String own = "confirmation of " + person.username;
         throttle.requireAttemptAllowed(person.username, own);
         String hash = person.passwordHash;
@@ -69,7 +69,7 @@ public class PasswordConfirmation {
 
     /** Whether the current user has a password. */
     public boolean exists() {
-        return people.hasPassword(currentActor.person());
+        return people.hasPassword(currentUser.person());
     }
 
     /** Returns the error for a wrong password. */

@@ -18,12 +18,12 @@ import java.util.stream.Collectors;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
-import org.hito.platform.PastMoment;
-import org.hito.platform.SearchWords;
+import org.hito.platform.AsOfTime;
+import org.hito.platform.SearchPatterns;
 import org.hito.platform.list.ListSource;
 import org.hito.platform.list.SortKey;
 import org.hito.platform.list.SqlSource;
-import org.hito.platform.past.Past;
+import org.hito.platform.past.AsOfReader;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -47,10 +47,10 @@ public class PeopleDirectory {
             FROM person p CROSS JOIN LATERAL (SELECT ' ' || regexp_replace(%s, '[^[:alnum:]]+', ' ', 'g') || ' ' AS names) n
             WHERE n.names LIKE ALL (:parts)
             """
-                    .formatted(SearchWords.plainSql(
+                    .formatted(SearchPatterns.plainSql(
                             "CASE WHEN p.service THEN p.username || ' ' ELSE '' END || p.display_name"));
 
-    private static final String SEARCHED = SearchWords.plainSql("concat_ws(' ', p.display_name, p.username, p.email)");
+    private static final String SEARCHED = SearchPatterns.plainSql("concat_ws(' ', p.display_name, p.username, p.email)");
 
     private static final Pattern NO_WORD = Pattern.compile("[^\\p{L}\\p{N}]+");
 
@@ -59,7 +59,7 @@ public class PeopleDirectory {
     private final Tokens tokens;
     private final ObjectProvider<SeatsOfPerson> seats;
     private final ObjectProvider<FirmNames> firms;
-    private final Past past;
+    private final AsOfReader asOfReader;
     private final People users;
 
     PeopleDirectory(
@@ -68,14 +68,14 @@ public class PeopleDirectory {
             Tokens tokens,
             ObjectProvider<SeatsOfPerson> seats,
             ObjectProvider<FirmNames> firms,
-            Past past,
+            AsOfReader asOfReader,
             People users) {
         this.jdbc = jdbc;
         this.sessions = sessions;
         this.tokens = tokens;
         this.seats = seats;
         this.firms = firms;
-        this.past = past;
+        this.asOfReader = asOfReader;
         this.users = users;
     }
 
@@ -155,7 +155,7 @@ public class PeopleDirectory {
         String select = COLUMNS + " WHERE NOT p.service AND " + SEARCHED + " LIKE ALL (:words)"
                 + (role == null ? "" : " AND p.id IN (SELECT person FROM person_role WHERE role = :role)");
         return SqlSource.of(jdbc, select, PeopleDirectory::listed)
-                .param("words", SearchWords.all(text == null ? "" : text))
+                .param("words", SearchPatterns.all(text == null ? "" : text))
                 .param("role", role == null ? null : role.name())
                 .ascending(SortKey.text("display_name"));
     }
@@ -165,7 +165,7 @@ public class PeopleDirectory {
         requireReader();
         return jdbc.sql("SELECT p.id FROM person p WHERE " + SEARCHED
                         + " LIKE ALL (:words) ORDER BY lower(p.display_name), p.id LIMIT :limit")
-                .param("words", SearchWords.all(text))
+                .param("words", SearchPatterns.all(text))
                 .param("limit", limit)
                 .query((row, n) -> row.getObject("id", UUID.class))
                 .list();
@@ -176,7 +176,7 @@ public class PeopleDirectory {
      * matches if no whole words match. It reveals nothing else about them, so it needs no permission.
      */
     public Set<UUID> findByTypedName(String typed) {
-        String[] words = Arrays.stream(NO_WORD.split(SearchWords.plain(typed)))
+        String[] words = Arrays.stream(NO_WORD.split(SearchPatterns.plain(typed)))
                 .filter(it -> !it.isEmpty())
                 .toArray(String[]::new);
         if (words.length == 0) {
@@ -216,7 +216,7 @@ public class PeopleDirectory {
 
     public Detail detail(UUID id) {
         requireReader();
-        return past.there("person_access", "person", id, () -> loadDetail(id));
+        return asOfReader.readExisting("person_access", "person", id, () -> loadDetail(id));
     }
 
     private Detail loadDetail(UUID id) {
@@ -225,7 +225,7 @@ public class PeopleDirectory {
                 .query(PeopleDirectory::listed)
                 .optional();
         return person.map(it -> named(List.of(it)).get(0))
-                .map(it -> PastMoment.read() == null
+                .map(it -> AsOfTime.read() == null
                         ? new Detail(it, seatsOf(id), sessions.count(it.username), tokens.of(id))
                         : new Detail(it, seatsOf(id), 0, List.of()))
                 .orElseThrow(() -> new NotFound("problem.person-not-found"));

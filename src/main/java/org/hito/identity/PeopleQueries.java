@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.hito.platform.StoredWord;
+import org.hito.platform.StoredEnum;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -136,7 +136,7 @@ class PeopleQueries {
         Set<Role> given = EnumSet.noneOf(Role.class);
         // an unknown role, written by another program, grants nothing and must not prevent loading the person
         Arrays.stream(roles)
-                .flatMap(it -> StoredWord.known(Role.class, it).stream())
+                .flatMap(it -> StoredEnum.find(Role.class, it).stream())
                 .forEach(given::add);
         return new PersonView(
                 row.getObject("id", UUID.class),

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.data.annotation.Id;
 import org.springframework.data.annotation.Version;
@@ -95,7 +95,7 @@ class Person {
     Person requireEditable() {
         view().human().require();
         if (view().erased()) {
-            throw new StateMoved("problem.person-erased");
+            throw new StateConflict("problem.person-erased");
         }
         return this;
     }

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.platform.web.AsOfPaths;
-import org.hito.platform.web.Paths;
+import org.hito.platform.web.RequestPaths;
 import org.springframework.stereotype.Component;
 import org.springframework.web.context.request.RequestAttributes;
 import org.springframework.web.context.request.RequestContextHolder;
@@ -65,7 +65,7 @@ class PersonOfRequest {
     Set<String> namedOn(String page) {
         return RequestContextHolder.getRequestAttributes() instanceof ServletRequestAttributes request
                         && asOf.isAsOf(page)
-                        && Paths.asked(request.getRequest()).equals(page)
+                        && RequestPaths.of(request.getRequest()).equals(page)
                 ? Set.copyOf(named(request))
                 : Set.of();
     }

@@ -25,7 +25,7 @@ import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
 import org.hito.audit.record.Summary;
 import org.hito.audit.record.AuditedRows;
-import org.hito.platform.PastMoment;
+import org.hito.platform.AsOfTime;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -158,7 +158,7 @@ class PersonRecords implements RecordDeclaration, EarlierFacts {
         // roles granted before grants were logged cannot be checked until their entries are written
         Comparison early = roles(true).since(ROLE);
         // pages show today's names even for an as-of date
-        return PastMoment.read() == null
+        return AsOfTime.read() == null
                 ? List.of(roles, early, listed(), names(), accounts(), addresses(), open(IN_ACCOUNT), open(ON_A_DAY))
                 : List.of(roles, early);
     }
@@ -312,7 +312,7 @@ class PersonRecords implements RecordDeclaration, EarlierFacts {
 
     /** Warns on any page that names a person whose name differs from the audit log. */
     private Optional<Summary> named(String page) {
-        Set<String> named = PastMoment.read() == null ? request.namedOn(page) : Set.of();
+        Set<String> named = AsOfTime.read() == null ? request.namedOn(page) : Set.of();
         return named.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Summary(

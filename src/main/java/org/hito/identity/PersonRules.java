@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.hito.platform.InvalidData;
-import org.hito.platform.UnseenCharacters;
+import org.hito.platform.InvisibleCharacters;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -49,13 +49,13 @@ public class PersonRules {
         }
 
         private Check name(String field, String name) {
-            if (UnseenCharacters.isBlank(name)) {
+            if (InvisibleCharacters.isBlank(name)) {
                 return refuse(field, "required");
             }
             if (name.length() > LONGEST_NAME) {
                 return refuse(field, "maxLength", LONGEST_NAME);
             }
-            return UnseenCharacters.inLine(name) ? refuse(field, "pattern") : this;
+            return InvisibleCharacters.hasForbiddenInLine(name) ? refuse(field, "pattern") : this;
         }
 
         public Check email(@Nullable String email) {

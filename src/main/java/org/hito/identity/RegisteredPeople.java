@@ -10,26 +10,26 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.hito.audit.PeopleNames;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.NotAllowed;
-import org.hito.platform.PastMoment;
-import org.hito.platform.ReadOnce;
-import org.hito.platform.past.Past;
+import org.hito.platform.AsOfTime;
+import org.hito.platform.RequestCache;
+import org.hito.platform.past.AsOfReader;
 import org.springframework.stereotype.Component;
 
 @Component
 class RegisteredPeople implements People, PeopleNames {
 
     private final PeopleQueries queries;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final PersonOfRequest request;
-    private final Past past;
+    private final AsOfReader asOfReader;
 
-    RegisteredPeople(PeopleQueries queries, CurrentActor currentActor, PersonOfRequest request, Past past) {
+    RegisteredPeople(PeopleQueries queries, CurrentUser currentUser, PersonOfRequest request, AsOfReader asOfReader) {
         this.queries = queries;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.request = request;
-        this.past = past;
+        this.asOfReader = asOfReader;
     }
 
     @Override
@@ -43,8 +43,8 @@ class RegisteredPeople implements People, PeopleNames {
         if (known.isPresent()) {
             return known;
         }
-        if (PastMoment.read() != null) {
-            return ReadOnce.read(new Then(id), () -> queries.byId(id));
+        if (AsOfTime.read() != null) {
+            return RequestCache.read(new Then(id), () -> queries.byId(id));
         }
         Optional<PersonView> found = queries.byId(id);
         found.ifPresent(request::remember);
@@ -60,14 +60,14 @@ class RegisteredPeople implements People, PeopleNames {
 
     @Override
     public List<PersonView> enabled() {
-        return ReadOnce.read(new Enabled(), () -> queries.enabled());
+        return RequestCache.read(new Enabled(), () -> queries.enabled());
     }
 
     private record Enabled() {}
 
     @Override
     public List<PersonView> having(Role role) {
-        return ReadOnce.read(new Having(role), () -> queries.enabledWith(role));
+        return RequestCache.read(new Having(role), () -> queries.enabledWith(role));
     }
 
     private record Having(Role role) {}
@@ -77,7 +77,7 @@ class RegisteredPeople implements People, PeopleNames {
         request.name(ids);
         return ids.isEmpty()
                 ? Map.of()
-                : ReadOnce.read(new These(Set.copyOf(ids)), () -> queries.byIds(Set.copyOf(ids)).stream()
+                : RequestCache.read(new These(Set.copyOf(ids)), () -> queries.byIds(Set.copyOf(ids)).stream()
                         .collect(Collectors.toUnmodifiableMap(PersonView::id, Function.identity())));
     }
 
@@ -93,9 +93,9 @@ class RegisteredPeople implements People, PeopleNames {
 
     @Override
     public PersonView current() {
-        UUID id = currentActor.person();
+        UUID id = currentUser.person();
         return request.recall(id)
-                .or(() -> past.now(() -> known(id)))
+                .or(() -> asOfReader.now(() -> known(id)))
                 .orElseThrow(() -> new NotAllowed("problem.not-signed-in"));
     }
 

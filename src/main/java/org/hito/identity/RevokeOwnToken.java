@@ -7,7 +7,7 @@ import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
 import org.hito.platform.web.ApiSubject;
 import org.hito.platform.web.ApiTag;
@@ -28,11 +28,11 @@ import org.springframework.http.HttpStatus;
 public class RevokeOwnToken implements ButtonCommand<UUID, None>, SubjectLoader<UUID> {
 
     private final Tokens tokens;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
 
-    RevokeOwnToken(Tokens tokens, CurrentActor currentActor) {
+    RevokeOwnToken(Tokens tokens, CurrentUser currentUser) {
         this.tokens = tokens;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
     }
 
     @Override
@@ -53,7 +53,7 @@ public class RevokeOwnToken implements ButtonCommand<UUID, None>, SubjectLoader<
 
     @Override
     public None execute(UUID token) {
-        tokens.revoke(currentActor.person(), token);
+        tokens.revoke(currentUser.person(), token);
         return None.NONE;
     }
 }

@@ -4,10 +4,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.platform.Actor;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.ActingUser;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.NotFound;
-import org.hito.platform.TooMany;
+import org.hito.platform.TooManyRequests;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.security.crypto.password.PasswordEncoder;
 import org.springframework.stereotype.Component;
@@ -31,7 +31,7 @@ public class SignIn {
     private final SignInThrottle throttle;
     private final SignInAuditWriter auditLog;
     private final PeopleQueries people;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
 
     SignIn(
             JdbcClient jdbc,
@@ -40,19 +40,19 @@ public class SignIn {
             SignInThrottle throttle,
             SignInAuditWriter auditLog,
             PeopleQueries people,
-            CurrentActor currentActor) {
+            CurrentUser currentUser) {
         this.jdbc = jdbc;
         this.demo = demo;
         this.passwords = passwords;
         this.throttle = throttle;
         this.auditLog = auditLog;
         this.people = people;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
     }
 
     /**
      * @param typedName a username, or a mail address that only one person has
-     * @throws TooMany after too many failures
+     * @throws TooManyRequests after too many failures
      */
     public Optional<PersonView> byPassword(String typedName, String password, String address) {
         String typed = typedName.strip().toLowerCase(Locale.ROOT);
@@ -87,12 +87,12 @@ public class SignIn {
 
     /** Writes the audit entry for a sign-in. */
     public void recordSignIn(PersonView person) {
-        currentActor.as(Actor.person(person.id()), () -> auditLog.signedIn(person.id()));
+        currentUser.as(ActingUser.person(person.id()), () -> auditLog.signedIn(person.id()));
     }
 
     /** Writes the audit entry for a sign-in through an identity provider. */
     public void recordSignIn(PersonView person, String provider) {
-        currentActor.as(Actor.person(person.id()), () -> auditLog.signedInBy(person.id(), provider));
+        currentUser.as(ActingUser.person(person.id()), () -> auditLog.signedInBy(person.id(), provider));
     }
 
     /** Records a failed sign-in: the identity provider's response could not be trusted. */
@@ -101,7 +101,7 @@ public class SignIn {
     }
 
     public void recordSignOut() {
-        auditLog.signedOut(currentActor.person());
+        auditLog.signedOut(currentUser.person());
     }
 
     static boolean tooLong(String password) {

@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.Objects;
 import java.util.Optional;
-import org.hito.platform.TooMany;
+import org.hito.platform.TooManyRequests;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -31,7 +31,7 @@ class SignInThrottle {
     }
 
     /** @param first whether this is the first rejection of the waiting period, so that a flood is logged only once */
-    record Rejection(TooMany problem, boolean first) {}
+    record Rejection(TooManyRequests problem, boolean first) {}
 
     /** Counts the attempt, or throws if the caller must wait. */
     @Transactional
@@ -109,7 +109,7 @@ class SignInThrottle {
                     .update();
         }
         Duration wait = Duration.between(now, Objects.requireNonNull(attempts.blockedUntil));
-        return new Rejection(new TooMany(wait, "problem.too-many"), !attempts.told);
+        return new Rejection(new TooManyRequests(wait, "problem.too-many"), !attempts.told);
     }
 
     private static byte[] keyOf(String... parts) {

@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
-import org.hito.platform.StateMoved;
-import org.hito.platform.UnseenCharacters;
+import org.hito.platform.StateConflict;
+import org.hito.platform.InvisibleCharacters;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -81,7 +81,7 @@ public class TokenPolicy {
                 .filter(PersonView::service)
                 .orElseThrow(() -> new NotFound("problem.service-account-not-found"));
         if (!account.enabled()) {
-            throw new StateMoved("problem.service-account-disabled");
+            throw new StateConflict("problem.service-account-disabled");
         }
         return account;
     }
@@ -153,6 +153,6 @@ public class TokenPolicy {
     }
 
     private static boolean isTopic(String text) {
-        return !UnseenCharacters.isBlank(text) && text.length() <= MAX_TOPIC && !UnseenCharacters.inLine(text);
+        return !InvisibleCharacters.isBlank(text) && text.length() <= MAX_TOPIC && !InvisibleCharacters.hasForbiddenInLine(text);
     }
 }

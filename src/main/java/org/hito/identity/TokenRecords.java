@@ -9,7 +9,7 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Summary;
 import org.hito.audit.record.AuditedRows;
-import org.hito.platform.PastMoment;
+import org.hito.platform.AsOfTime;
 import org.springframework.stereotype.Component;
 
 /** Declares API tokens, and compares their owner, scope and expiry with the audit log. */
@@ -39,7 +39,7 @@ class TokenRecords implements RecordDeclaration {
                         ? Optional.of(new Summary(Set.of(AuditStream.SYSTEM), Set.of(NAME), it -> true, false))
                         : Optional.empty())
                 // Tokens have no earlier versions.
-                .comparedBy(() -> PastMoment.read() == null ? List.of(comparison()) : List.of()));
+                .comparedBy(() -> AsOfTime.read() == null ? List.of(comparison()) : List.of()));
     }
 
     /** A missing row is no difference, because revoking deletes it. Entries of earlier releases have only the id. */

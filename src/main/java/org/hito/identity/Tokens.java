@@ -12,8 +12,8 @@ import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
-import org.hito.platform.Actor;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.ActingUser;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Cursor;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
@@ -46,7 +46,7 @@ public class Tokens {
     private final IdentitySettings settings;
     private final Clock clock;
     private final AuditLog auditLog;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final ApplicationEventPublisher events;
 
     Tokens(
@@ -56,7 +56,7 @@ public class Tokens {
             IdentitySettings settings,
             Clock clock,
             AuditLog auditLog,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             ApplicationEventPublisher events) {
         this.jdbc = jdbc;
         this.people = people;
@@ -64,7 +64,7 @@ public class Tokens {
         this.settings = settings;
         this.clock = clock;
         this.auditLog = auditLog;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.events = events;
     }
 
@@ -139,7 +139,7 @@ public class Tokens {
                 .with("tokenExpiry", createdToken.expiresAt.toString())
                 .with("tokenTopics", topics)
                 .with("tokenAreas", areas);
-        return currentActor.as(Actor.person(issuer), () -> {
+        return currentUser.as(ActingUser.person(issuer), () -> {
             auditLog.record(entry);
             return createdToken;
         });

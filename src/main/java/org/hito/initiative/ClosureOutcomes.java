@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.hito.platform.ReadOnce;
+import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
@@ -96,11 +96,11 @@ public class ClosureOutcomes {
 
     /** Loads the outcomes of several initiatives in one query, for a page that lists their items. */
     public void preload(Collection<UUID> several) {
-        ReadOnce.all(Set.copyOf(several), CacheKey::new, InitiativeOutcomes::initiative, this::read);
+        RequestCache.all(Set.copyOf(several), CacheKey::new, InitiativeOutcomes::initiative, this::read);
     }
 
     private Map<String, Row> rows(UUID initiative) {
-        return ReadOnce.read(new CacheKey(initiative), () -> read(List.of(initiative)).stream()
+        return RequestCache.read(new CacheKey(initiative), () -> read(List.of(initiative)).stream()
                         .findFirst())
                 .map(InitiativeOutcomes::things)
                 .orElse(Map.of());

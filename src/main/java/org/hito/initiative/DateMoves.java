@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.ReadOnce;
+import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -90,7 +90,7 @@ public class DateMoves {
 
     /** An initiative without moves is left out. */
     public Map<UUID, Moves> inAll(Collection<UUID> initiatives) {
-        return ReadOnce.read(new Key(Set.copyOf(initiatives)), () -> entries(initiatives).stream()
+        return RequestCache.read(new Key(Set.copyOf(initiatives)), () -> entries(initiatives).stream()
                 .flatMap(it -> parse(it).stream())
                 .collect(groupingBy(
                         Parsed::initiative,

@@ -3,7 +3,7 @@ package org.hito.initiative;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Predicate;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 
 /** Determines which institutions are firms in an initiative's cluster. Implemented by the module that stores its participants. */
 public interface FirmsOfCluster {
@@ -21,6 +21,6 @@ public interface FirmsOfCluster {
 
     /** Normalises a name by ignoring case, accents, spaces, punctuation and legal form. */
     static String plain(String name) {
-        return PlainName.withoutLegalForm(name).replace(" ", "");
+        return NameNormaliser.withoutLegalForm(name).replace(" ", "");
     }
 }

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.data.annotation.Id;
 import org.springframework.data.annotation.PersistenceCreator;
@@ -205,7 +205,7 @@ public class Initiative {
                         .orElse(true);
         boolean launched = entered != Phase.IMPLEMENTATION || launchedOn != null;
         if (!ready || !launched || milestone(entered).status().approved()) {
-            throw new StateMoved("problem.phase-not-open", entered);
+            throw new StateConflict("problem.phase-not-open", entered);
         }
         phase = entered;
         if (status == InitiativeStatus.ON_HOLD) {
@@ -221,12 +221,12 @@ public class Initiative {
         requireActive();
         MilestoneStatus now = milestone(submitted).status();
         if (phase != submitted || (now != MilestoneStatus.PENDING && now != MilestoneStatus.RETURNED)) {
-            throw new StateMoved("problem.milestone-not-open", submitted.number());
+            throw new StateConflict("problem.milestone-not-open", submitted.number());
         }
         for (Phase before = submitted; before.previous().isPresent(); ) {
             before = before.previous().get();
             if (!milestone(before).status().approved()) {
-                throw new StateMoved("problem.milestone-reopened", before.number());
+                throw new StateConflict("problem.milestone-reopened", before.number());
             }
         }
         replace(milestone(submitted).submitted());
@@ -237,7 +237,7 @@ public class Initiative {
         mustNotBe(InitiativeStatus.CLOSED);
         MilestoneStatus now = milestone(reopened).status();
         if (!now.approved() && now != MilestoneStatus.RETURNED) {
-            throw new StateMoved("problem.milestone-not-open", reopened.number());
+            throw new StateConflict("problem.milestone-not-open", reopened.number());
         }
         replace(milestone(reopened).submitted());
     }
@@ -246,7 +246,7 @@ public class Initiative {
     public void decided(Phase decided, MilestoneStatus outcome, Instant at) {
         MilestoneStatus now = milestone(decided).status();
         if (now != MilestoneStatus.SUBMITTED && now != MilestoneStatus.HELD) {
-            throw new StateMoved("problem.milestone-not-submitted", decided.number());
+            throw new StateConflict("problem.milestone-not-submitted", decided.number());
         }
         replace(milestone(decided).decided(outcome, at));
         if (outcome == MilestoneStatus.REJECTED && status != InitiativeStatus.OPERATING) {
@@ -258,7 +258,7 @@ public class Initiative {
     public void recall(Phase submitted) {
         MilestoneStatus now = milestone(submitted).status();
         if (now != MilestoneStatus.SUBMITTED && now != MilestoneStatus.HELD) {
-            throw new StateMoved("problem.milestone-not-submitted", submitted.number());
+            throw new StateConflict("problem.milestone-not-submitted", submitted.number());
         }
         replace(milestone(submitted).withStatus(MilestoneStatus.PENDING));
     }
@@ -272,14 +272,14 @@ public class Initiative {
     public void launched(LocalDate date) {
         requireActive();
         if (!milestone(Phase.STRUCTURING).status().approved() || launchedOn != null) {
-            throw new StateMoved("problem.launch-not-open");
+            throw new StateConflict("problem.launch-not-open");
         }
         launchedOn = date;
     }
 
     public void beginOperation() {
         if (!milestone(Phase.IMPLEMENTATION).status().approved()) {
-            throw new StateMoved("problem.milestone-not-submitted", Phase.IMPLEMENTATION.number());
+            throw new StateConflict("problem.milestone-not-submitted", Phase.IMPLEMENTATION.number());
         }
         phase = null;
         status = InitiativeStatus.OPERATING;
@@ -295,7 +295,7 @@ public class Initiative {
 
     public void resume() {
         if (status != InitiativeStatus.ON_HOLD || statusBeforeHold == null) {
-            throw new StateMoved("problem.not-on-hold");
+            throw new StateConflict("problem.not-on-hold");
         }
         status = statusBeforeHold;
         statusBeforeHold = null;
@@ -332,7 +332,7 @@ public class Initiative {
     public void mustBePlannable(Phase planned) {
         mustNotBe(InitiativeStatus.CLOSED, InitiativeStatus.OPERATING);
         if (milestone(planned).status().approved()) {
-            throw new StateMoved("problem.milestone-decided", planned.number());
+            throw new StateConflict("problem.milestone-decided", planned.number());
         }
     }
 
@@ -400,7 +400,7 @@ public class Initiative {
 
     private void mustNotBe(InitiativeStatus... refused) {
         if (List.of(refused).contains(status)) {
-            throw new StateMoved("problem.initiative-is." + status);
+            throw new StateConflict("problem.initiative-is." + status);
         }
     }
 

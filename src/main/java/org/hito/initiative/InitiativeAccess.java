@@ -16,10 +16,10 @@ import org.hito.identity.Role;
 import org.hito.identity.SeatsOfPerson;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
-import org.hito.platform.PastMoment;
+import org.hito.platform.AsOfTime;
 import org.hito.platform.Permission;
-import org.hito.platform.past.Past;
-import org.hito.platform.web.Moments;
+import org.hito.platform.past.AsOfReader;
+import org.hito.platform.web.DateFormatter;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Component;
@@ -76,22 +76,22 @@ public class InitiativeAccess {
     private final Team team;
     private final People people;
     private final SingletonSupplier<List<SeatsOfPerson>> seats;
-    private final Moments moments;
-    private final Past past;
+    private final DateFormatter dateFormatter;
+    private final AsOfReader asOfReader;
 
     InitiativeAccess(
             Initiatives initiatives,
             Team team,
             People people,
             ObjectProvider<SeatsOfPerson> seats,
-            Moments moments,
-            Past past) {
-        this.past = past;
+            DateFormatter dateFormatter,
+            AsOfReader asOfReader) {
+        this.asOfReader = asOfReader;
         this.initiatives = initiatives;
         this.team = team;
         this.people = people;
         this.seats = SingletonSupplier.of(() -> seats.stream().toList());
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
     }
 
     /**
@@ -130,7 +130,7 @@ public class InitiativeAccess {
 
     /** Returns the initiative if the current user sees more than its name. */
     public Initiative visible(UUID id) {
-        return past.there("initiative", "id", id, () -> seen(id));
+        return asOfReader.readExisting("initiative", "id", id, () -> seen(id));
     }
 
     /** The initiative, if the current user sees at least its name. */
@@ -192,15 +192,15 @@ public class InitiativeAccess {
                 ? new NotAllowed(
                         "problem.not-your-part.meanwhile",
                         people.find(standIn).map(PersonView::displayName).orElse(""),
-                        moments.day(until))
+                        dateFormatter.day(until))
                 : new NotAllowed("problem.not-your-part." + role);
     }
 
     /** Uses today's access, even with an as-of date: a former adviser or council member cannot see the initiative's past. */
     public Sight sight(Initiative initiative) {
-        return PastMoment.read() == null
+        return AsOfTime.read() == null
                 ? sightNow(initiative)
-                : past.now(() -> sightNow(initiatives.get(initiative.id())));
+                : asOfReader.now(() -> sightNow(initiatives.get(initiative.id())));
     }
 
     private Sight sightNow(Initiative initiative) {
@@ -210,9 +210,9 @@ public class InitiativeAccess {
 
     /** The same for several initiatives, by id. */
     public Map<UUID, Sight> sights(Collection<Initiative> several) {
-        return PastMoment.read() == null
+        return AsOfTime.read() == null
                 ? sightsNow(several)
-                : past.now(() -> sightsNow(
+                : asOfReader.now(() -> sightsNow(
                         initiatives.all(several.stream().map(Initiative::id).toList())));
     }
 

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 import org.hito.initiative.InitiativeChoice.Option;
-import org.hito.platform.SearchWords;
+import org.hito.platform.SearchPatterns;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
@@ -50,7 +50,7 @@ public class InitiativeChoices {
                                 condition + " AND (i.id = :chosen OR " + wanted + ")",
                                 query -> bind.apply(query)
                                         .param("chosen", chosen)
-                                        .param("words", SearchWords.all(words)),
+                                        .param("words", SearchPatterns.all(words)),
                                 MOST),
                 true,
                 words,

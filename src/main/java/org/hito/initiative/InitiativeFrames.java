@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.UUID;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.platform.PhaseLine;
-import org.hito.platform.web.Moments;
+import org.hito.platform.PhaseProgressLine;
+import org.hito.platform.web.DateFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
@@ -20,7 +20,7 @@ public class InitiativeFrames {
 
     private final InitiativeAccess access;
     private final People people;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
     private final InitiativeEndDates initiativeEndDates;
     private final DossierRestrictions dossierRestrictions;
     private final PendingClosures pendingClosures;
@@ -29,14 +29,14 @@ public class InitiativeFrames {
     InitiativeFrames(
             InitiativeAccess access,
             People people,
-            Moments moments,
+            DateFormatter dateFormatter,
             InitiativeEndDates initiativeEndDates,
             DossierRestrictions dossierRestrictions,
             PendingClosures pendingClosures,
             ObjectProvider<Destination> pages) {
         this.access = access;
         this.people = people;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
         this.initiativeEndDates = initiativeEndDates;
         this.dossierRestrictions = dossierRestrictions;
         this.pendingClosures = pendingClosures;
@@ -64,7 +64,7 @@ public class InitiativeFrames {
                 initiative.territory(),
                 initiative.demo(),
                 initiative.exclusion(),
-                initiative.late(moments.today()),
+                initiative.late(dateFormatter.today()),
                 initiative.heldUntil(),
                 initiativeEndDates.of(initiative),
                 initiative.status().open() && initiative.hasOperated() && pendingClosures.closureInProgress(initiative.id()),
@@ -79,39 +79,39 @@ public class InitiativeFrames {
     }
 
     /** The initiative's progress through its phases, with today marked. */
-    public PhaseLine line(Initiative initiative) {
+    public PhaseProgressLine line(Initiative initiative) {
         return line(initiative.status(), initiative.milestones(), initiative.phase(), initiative.registeredAt());
     }
 
-    public PhaseLine line(InitiativeList.Row row) {
+    public PhaseProgressLine line(InitiativeList.Row row) {
         return line(row.status(), row.milestones(), row.phase(), row.registeredAt());
     }
 
-    private PhaseLine line(
+    private PhaseProgressLine line(
             InitiativeStatus status, List<Milestone> milestones, @Nullable Phase running, Instant registeredAt) {
-        PhaseLine line = PhaseLine.of(
+        PhaseProgressLine line = PhaseProgressLine.of(
                 milestones.stream()
-                        .map(it -> new PhaseLine.Step(
+                        .map(it -> new PhaseProgressLine.Step(
                                 it.phase().name(),
                                 status == InitiativeStatus.CLOSED && it.status() == MilestoneStatus.PENDING
                                         ? "NOT_REACHED"
                                         : it.status().name(),
                                 it.round(),
                                 it.planned(),
-                                it.decided() == null ? null : moments.date(it.decided()),
+                                it.decided() == null ? null : dateFormatter.date(it.decided()),
                                 it.broughtIn()))
                         .toList(),
                 running == null ? null : running.name(),
-                moments.date(registeredAt),
-                moments.today());
+                dateFormatter.date(registeredAt),
+                dateFormatter.today());
         return status == InitiativeStatus.ON_HOLD ? withoutLateMarks(line) : line;
     }
 
     /** Removes the late marks, because nothing is late during a hold. */
-    private static PhaseLine withoutLateMarks(PhaseLine line) {
-        return new PhaseLine(
+    private static PhaseProgressLine withoutLateMarks(PhaseProgressLine line) {
+        return new PhaseProgressLine(
                 line.legs().stream()
-                        .map(it -> new PhaseLine.Leg(it.step(), it.number(), it.state(), it.walked(), false))
+                        .map(it -> new PhaseProgressLine.Leg(it.step(), it.number(), it.state(), it.walked(), false))
                         .toList(),
                 false);
     }

@@ -13,9 +13,9 @@ import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.platform.Cursor;
 import org.hito.platform.PageOf;
-import org.hito.platform.ReadOnce;
-import org.hito.platform.SearchWords;
-import org.hito.platform.web.Moments;
+import org.hito.platform.RequestCache;
+import org.hito.platform.SearchPatterns;
+import org.hito.platform.web.DateFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
@@ -148,19 +148,19 @@ public class InitiativeList {
     private final People people;
     private final InitiativeAccess access;
     private final Team team;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
 
-    InitiativeList(JdbcClient jdbc, People people, InitiativeAccess access, Team team, Moments moments) {
+    InitiativeList(JdbcClient jdbc, People people, InitiativeAccess access, Team team, DateFormatter dateFormatter) {
         this.jdbc = jdbc;
         this.people = people;
         this.access = access;
         this.team = team;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
     }
 
     public PageOf<Row> page(Filter filter, @Nullable String after, int limit) {
         Cursor cursor = Cursor.parse(after, 2);
-        LocalDate today = moments.today();
+        LocalDate today = dateFormatter.today();
         var query = query(filter.selection(), where(filter, cursor), limit + 1);
         query = filter.status() == null
                 ? query
@@ -169,7 +169,7 @@ public class InitiativeList {
                 ? query
                 : query.param("phase", filter.phase().name());
         query = filter.late() ? query.param("today", today) : query;
-        query = filter.text() == null ? query : query.param("words", SearchWords.all(filter.text()));
+        query = filter.text() == null ? query : query.param("words", SearchPatterns.all(filter.text()));
         if (cursor != null) {
             query = query.param("name", cursor.part(0)).param("id", cursor.id(1));
         }
@@ -185,7 +185,7 @@ public class InitiativeList {
     public List<UUID> search(String word, int limit) {
         return access.bind(jdbc.sql("SELECT i.id FROM initiative i WHERE " + InitiativeAccess.SEEN
                         + " AND i.search_text LIKE ALL (:words)" + ORDER + " LIMIT :rows"))
-                .param("words", SearchWords.all(word))
+                .param("words", SearchPatterns.all(word))
                 .param("rows", limit)
                 .query(UUID.class)
                 .list();
@@ -202,7 +202,7 @@ public class InitiativeList {
     }
 
     private List<Row> rows(String where, UnaryOperator<StatementSpec> bind, int most) {
-        LocalDate today = moments.today();
+        LocalDate today = dateFormatter.today();
         List<InitiativeListRow> found = bind.apply(query(Selection.LISTED, where, most))
                 .query((row, n) -> InitiativeListRow.of(row, today))
                 .list();
@@ -223,7 +223,7 @@ public class InitiativeList {
                           AND EXISTS (SELECT 1 FROM hito_past.team_today t WHERE t.initiative = i.id AND t.person = :person)
                         ORDER BY c.planned, c.initiative LIMIT :rows
                         """)
-                .param("today", moments.today())
+                .param("today", dateFormatter.today())
                 .param("person", people.current().id())
                 .param("rows", rows)
                 .query(UUID.class)
@@ -250,7 +250,7 @@ public class InitiativeList {
 
     /** The ids of all initiatives of which the current user sees more than the name. */
     public List<UUID> visible() {
-        return ReadOnce.read(
+        return RequestCache.read(
                 new VisibleTo(people.current().id()), () -> access.bind(jdbc.sql(InitiativeAccess.ALL_SEEN))
                         .query(UUID.class)
                         .list());

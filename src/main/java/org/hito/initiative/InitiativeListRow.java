@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.identity.PersonView;
-import org.hito.platform.StoredWord;
+import org.hito.platform.StoredEnum;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,14 +23,14 @@ record InitiativeListRow(InitiativeList.Row row, String sortName, @Nullable UUID
     static InitiativeListRow of(ResultSet row, LocalDate today) throws SQLException {
         String phase = row.getString("phase");
         List<Milestone> milestones = milestones(row);
-        Phase running = StoredWord.known(Phase.class, phase).orElse(null);
-        InitiativeStatus status = StoredWord.known(InitiativeStatus.class, row.getString("status"))
+        Phase running = StoredEnum.find(Phase.class, phase).orElse(null);
+        InitiativeStatus status = StoredEnum.find(InitiativeStatus.class, row.getString("status"))
                 .orElse(null);
         boolean spoiled = status == null
                 || phase != null && running == null
                 || Arrays.stream((String[]) row.getArray("statuses").getArray())
                         .anyMatch(it ->
-                                StoredWord.known(MilestoneStatus.class, it).isEmpty());
+                                StoredEnum.find(MilestoneStatus.class, it).isEmpty());
         if (status == null || spoiled) {
             status = InitiativeStatus.CLOSED;
             running = null;
@@ -45,7 +45,7 @@ record InitiativeListRow(InitiativeList.Row row, String sortName, @Nullable UUID
                         row.getObject("director", UUID.class),
                         null,
                         row.getBoolean("demo"),
-                        StoredWord.known(Exclusion.class, row.getString("exclusion"))
+                        StoredEnum.find(Exclusion.class, row.getString("exclusion"))
                                 .orElse(null),
                         row.getTimestamp("registered_at").toInstant(),
                         row.getObject("held_until", LocalDate.class),
@@ -70,7 +70,7 @@ record InitiativeListRow(InitiativeList.Row row, String sortName, @Nullable UUID
             Timestamp at = decided[n];
             milestones.add(new Milestone(
                     phase,
-                    StoredWord.known(MilestoneStatus.class, statuses[n]).orElse(MilestoneStatus.PENDING),
+                    StoredEnum.find(MilestoneStatus.class, statuses[n]).orElse(MilestoneStatus.PENDING),
                     rounds[n],
                     planned.get(n),
                     at == null ? null : at.toInstant(),

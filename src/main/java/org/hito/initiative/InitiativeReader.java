@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.platform.Rows;
-import org.hito.platform.StoredWord;
-import org.hito.platform.database.Among;
+import org.hito.platform.StoredEnum;
+import org.hito.platform.database.IdConditions;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -43,9 +43,9 @@ class InitiativeReader {
         if (ids.isEmpty()) {
             return List.of();
         }
-        Among.Asked asked = Among.these(ids.toArray(UUID[]::new));
-        return jdbc.sql(READ + asked.sql())
-                .param(asked.value())
+        IdConditions.Operand operand = IdConditions.anyOf(ids.toArray(UUID[]::new));
+        return jdbc.sql(READ + operand.sql())
+                .param(operand.value())
                 .query((row, n) -> ROWS.mapRow(row, n).initiative())
                 .list();
     }
@@ -79,7 +79,7 @@ class InitiativeReader {
                     Stream.of(Phase.values()).map(this::milestone).toList();
             Phase running = phase == null
                     ? null
-                    : StoredWord.known(Phase.class, phase)
+                    : StoredEnum.find(Phase.class, phase)
                             .or(() -> first(known))
                             .orElse(null);
             return new Initiative(
@@ -95,8 +95,8 @@ class InitiativeReader {
                     body,
                     demo,
                     registeredAt,
-                    StoredWord.known(InitiativeStatus.class, status).orElseGet(this::nearest),
-                    StoredWord.known(InitiativeStatus.class, statusBeforeHold).orElse(null),
+                    StoredEnum.find(InitiativeStatus.class, status).orElseGet(this::nearest),
+                    StoredEnum.find(InitiativeStatus.class, statusBeforeHold).orElse(null),
                     heldUntil,
                     running,
                     launchedOn,
@@ -141,7 +141,7 @@ class InitiativeReader {
         Milestone milestone(Phase phase) {
             return new Milestone(
                     phase,
-                    StoredWord.known(MilestoneStatus.class, status).orElse(MilestoneStatus.PENDING),
+                    StoredEnum.find(MilestoneStatus.class, status).orElse(MilestoneStatus.PENDING),
                     round,
                     planned,
                     decided,

@@ -1,7 +1,7 @@
 package org.hito.initiative;
 
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 
 /** The life cycle of an initiative. Withdrawn and rejected ones are CLOSED. */
 public enum InitiativeStatus {
@@ -18,7 +18,7 @@ public enum InitiativeStatus {
 
     /** Denied if the initiative is on hold or closed. Roles are not checked here. */
     public Permission work() {
-        return Permission.granted().unless(!atWork(), () -> new StateMoved("problem.initiative-is." + this));
+        return Permission.granted().unless(!atWork(), () -> new StateConflict("problem.initiative-is." + this));
     }
 
     public boolean open() {

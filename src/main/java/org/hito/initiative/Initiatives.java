@@ -17,10 +17,10 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
 import org.hito.platform.NotFound;
-import org.hito.platform.PlainName;
-import org.hito.platform.ReadOnce;
-import org.hito.platform.StateMoved;
-import org.hito.platform.StoredWord;
+import org.hito.platform.NameNormaliser;
+import org.hito.platform.RequestCache;
+import org.hito.platform.StateConflict;
+import org.hito.platform.StoredEnum;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -52,7 +52,7 @@ public class Initiatives {
     }
 
     public Optional<Initiative> find(UUID id) {
-        return ReadOnce.read(
+        return RequestCache.read(
                 new InitiativeOf(id), () -> whole.all(List.of(id)).stream().findFirst());
     }
 
@@ -80,7 +80,7 @@ public class Initiatives {
     }
 
     public InitiativeStatus status(UUID id) {
-        return ReadOnce.read(
+        return RequestCache.read(
                 new StatusOf(id),
                 () -> parseStatus(id, repository.status(id).orElseThrow(() -> new NotFound("problem.initiative-not-found"))));
     }
@@ -91,14 +91,14 @@ public class Initiatives {
     public Map<UUID, InitiativeStatus> statuses(Collection<UUID> ids) {
         return ids.isEmpty()
                 ? Map.of()
-                : ReadOnce.read(new StatusesOf(Set.copyOf(ids)), () -> repository.statuses(ids).stream()
+                : RequestCache.read(new StatusesOf(Set.copyOf(ids)), () -> repository.statuses(ids).stream()
                         .collect(Collectors.toUnmodifiableMap(
                                 InitiativeRepository.StatusRow::id, it -> parseStatus(it.id(), it.status()))));
     }
 
     /** Parses the stored status. If it is invalid, returns the closest valid one. */
     private InitiativeStatus parseStatus(UUID id, String status) {
-        return StoredWord.known(InitiativeStatus.class, status)
+        return StoredEnum.find(InitiativeStatus.class, status)
                 .orElseGet(() -> whole.all(List.of(id)).get(0).status());
     }
 
@@ -111,11 +111,11 @@ public class Initiatives {
 
     /** The active initiatives with this name, ignoring case, accents and punctuation. */
     public List<Initiative> activeWithName(String name) {
-        String plain = PlainName.of(name);
+        String plain = NameNormaliser.of(name);
         return plain.isEmpty()
                 ? List.of()
                 : all(repository.namesAtWork().stream()
-                        .filter(it -> PlainName.of(it.name()).equals(plain))
+                        .filter(it -> NameNormaliser.of(it.name()).equals(plain))
                         .map(InitiativeRepository.NameRow::id)
                         .toList());
     }
@@ -136,7 +136,7 @@ public class Initiatives {
     }
 
     public List<Initiative> all(Collection<UUID> ids) {
-        return ReadOnce.all(ids, InitiativeOf::new, Initiative::id, whole::all);
+        return RequestCache.all(ids, InitiativeOf::new, Initiative::id, whole::all);
     }
 
     /** Registers an initiative and its team; the director is the one who registers. */
@@ -204,7 +204,7 @@ public class Initiatives {
         try {
             return repository.findLocked(id);
         } catch (IllegalArgumentException noSuchState) {
-            throw new StateMoved("problem.initiative-spoiled");
+            throw new StateConflict("problem.initiative-spoiled");
         }
     }
 }

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.identity.ServiceInitiatives;
 import org.hito.platform.Rows;
-import org.hito.platform.SearchWords;
+import org.hito.platform.SearchPatterns;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -52,8 +52,8 @@ class ServiceMemberships implements ServiceInitiatives {
     public List<ServiceInitiative> search(String words, int limit) {
         return jdbc.sql(
                         "SELECT id, name FROM initiative WHERE exclusion IS NULL AND %s LIKE ALL (:words) ORDER BY lower(name), id LIMIT :limit"
-                                .formatted(SearchWords.plainSql("name || ' ' || reference")))
-                .param("words", SearchWords.all(words))
+                                .formatted(SearchPatterns.plainSql("name || ' ' || reference")))
+                .param("words", SearchPatterns.all(words))
                 .param("limit", limit)
                 .query(Rows.of(ServiceInitiative.class))
                 .list();

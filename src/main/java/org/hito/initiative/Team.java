@@ -11,9 +11,9 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.audit.AuditEntry;
-import org.hito.platform.ReadOnce;
+import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
-import org.hito.platform.past.Past;
+import org.hito.platform.past.AsOfReader;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -39,16 +39,16 @@ public class Team {
     private static final int FEW = 100;
 
     private final JdbcClient jdbc;
-    private final Past past;
+    private final AsOfReader asOfReader;
 
-    Team(JdbcClient jdbc, Past past) {
+    Team(JdbcClient jdbc, AsOfReader asOfReader) {
         this.jdbc = jdbc;
-        this.past = past;
+        this.asOfReader = asOfReader;
     }
 
     /** The people on the team, without service accounts. */
     public List<Member> of(UUID initiative) {
-        return ReadOnce.read(new TeamOf(initiative), () -> jdbc.sql(
+        return RequestCache.read(new TeamOf(initiative), () -> jdbc.sql(
                         "SELECT initiative, person, role FROM initiative_member WHERE initiative = ? AND role <> 'SERVICE_ACCOUNT' ORDER BY role, person")
                 .param(initiative)
                 .query(Rows.of(Member.class))
@@ -67,7 +67,7 @@ public class Team {
     }
 
     public List<Member> membershipsOf(UUID person) {
-        return past.now(() -> ReadOnce.read(new MembershipsOf(person), () -> jdbc.sql(
+        return asOfReader.now(() -> RequestCache.read(new MembershipsOf(person), () -> jdbc.sql(
                         "SELECT initiative, person, role FROM initiative_member WHERE person = ?")
                 .param(person)
                 .query(Rows.of(Member.class))
@@ -81,7 +81,7 @@ public class Team {
      * for the rows that a list shows.
      */
     public Optional<List<Member>> membershipsIfFew(UUID person) {
-        return past.now(() -> ReadOnce.read(new FewOf(person), () -> Optional.of(
+        return asOfReader.now(() -> RequestCache.read(new FewOf(person), () -> Optional.of(
                         jdbc.sql("SELECT initiative, person, role FROM initiative_member WHERE person = ? LIMIT ?")
                                 .params(person, FEW + 1)
                                 .query(Rows.of(Member.class))
@@ -93,7 +93,7 @@ public class Team {
 
     /** The team roles that the person currently has in any initiative. */
     public Set<TeamRole> rolesOf(UUID person) {
-        return past.now(() -> ReadOnce.read(new RolesOf(person), () -> jdbc.sql(
+        return asOfReader.now(() -> RequestCache.read(new RolesOf(person), () -> jdbc.sql(
                         """
                         SELECT role FROM unnest(:roles) AS known (role)
                         WHERE EXISTS (SELECT 1 FROM initiative_member m WHERE m.person = :person AND m.role = known.role)
@@ -110,7 +110,7 @@ public class Team {
     public boolean has(UUID initiative, UUID person) {
         return membershipsIfFew(person)
                 .map(all -> all.stream().anyMatch(it -> it.initiative().equals(initiative)))
-                .orElseGet(() -> past.now(() -> ReadOnce.read(new Has(initiative, person), () -> jdbc.sql(
+                .orElseGet(() -> asOfReader.now(() -> RequestCache.read(new Has(initiative, person), () -> jdbc.sql(
                                 "SELECT EXISTS (SELECT 1 FROM initiative_member WHERE initiative = ? AND person = ?)")
                         .params(initiative, person)
                         .query(Boolean.class)
@@ -135,9 +135,9 @@ public class Team {
 
     /** The person's memberships in the given initiatives. */
     public List<Member> membershipsOf(UUID person, Collection<UUID> initiatives) {
-        return ReadOnce.read(
+        return RequestCache.read(
                 new MembershipsIn(person, Set.copyOf(initiatives)),
-                () -> past.now(() -> jdbc.sql(
+                () -> asOfReader.now(() -> jdbc.sql(
                                 "SELECT initiative, person, role FROM initiative_member WHERE person = ? AND initiative = ANY (?)")
                         .params(person, initiatives.toArray(UUID[]::new))
                         .query(Rows.of(Member.class))

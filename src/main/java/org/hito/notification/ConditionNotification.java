@@ -12,7 +12,7 @@ import org.hito.council.condition.ConditionDue;
 import org.hito.council.condition.ConditionLapsed;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
@@ -27,13 +27,13 @@ class ConditionNotification implements NotificationKind {
     private final Outbox outbox;
     private final RecipientResolver recipientResolver;
     private final Initiatives initiatives;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
 
-    ConditionNotification(Outbox outbox, RecipientResolver recipientResolver, Initiatives initiatives, Moments moments) {
+    ConditionNotification(Outbox outbox, RecipientResolver recipientResolver, Initiatives initiatives, DateFormatter dateFormatter) {
         this.outbox = outbox;
         this.recipientResolver = recipientResolver;
         this.initiatives = initiatives;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
     }
 
     @Override
@@ -82,7 +82,7 @@ class ConditionNotification implements NotificationKind {
         String path = initiative.map(it -> "/initiatives/" + it + "/council").orElse("/conditions");
         return Optional.of(NotificationContent.of(concerned, "notification.condition-" + outboxEvent.fact("what"), path)
                 .with("condition", outboxEvent.fact("text"))
-                .with("due", moments.day(LocalDate.parse(outboxEvent.fact("due"))))
+                .with("due", dateFormatter.day(LocalDate.parse(outboxEvent.fact("due"))))
                 .with(
                         "initiative",
                         initiative

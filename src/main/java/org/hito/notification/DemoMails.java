@@ -15,8 +15,8 @@ import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.initiative.Team;
-import org.hito.platform.Actor;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.ActingUser;
+import org.hito.platform.CurrentUser;
 import org.hito.workflow.task.InboxTasks;
 import org.hito.workflow.task.TaskOpened;
 import org.hito.workflow.task.TaskRow;
@@ -46,7 +46,7 @@ class DemoMails {
     private final Team team;
     private final InboxTasks tasks;
     private final RoundList rounds;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final TransactionTemplate transaction;
     private final OutboxProcessor outboxProcessor;
     private final MailDispatcher mailDispatcher;
@@ -61,7 +61,7 @@ class DemoMails {
             Team team,
             InboxTasks tasks,
             RoundList rounds,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             TransactionTemplate transaction,
             OutboxProcessor outboxProcessor,
             MailDispatcher mailDispatcher,
@@ -74,7 +74,7 @@ class DemoMails {
         this.team = team;
         this.tasks = tasks;
         this.rounds = rounds;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.transaction = transaction;
         this.outboxProcessor = outboxProcessor;
         this.mailDispatcher = mailDispatcher;
@@ -100,7 +100,7 @@ class DemoMails {
 
     private List<OutboxEvent> sampleEvents(PersonView director) {
         List<OutboxEvent> occasions = new ArrayList<>();
-        currentActor.as(Actor.person(director.id()), () -> {
+        currentUser.as(ActingUser.person(director.id()), () -> {
             newest(RoundStatus.OPEN).forEach(it -> occasions.add(of(opened, it, it.openedAt())));
             newest(RoundStatus.CLOSED).forEach(it -> {
                 var end = it.end().at();

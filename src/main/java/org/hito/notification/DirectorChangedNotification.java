@@ -13,9 +13,9 @@ import org.hito.initiative.DirectorChangeKind;
 import org.hito.initiative.DirectorChanged;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
-import org.hito.platform.Actor;
-import org.hito.platform.CurrentActor;
-import org.hito.platform.web.Moments;
+import org.hito.platform.ActingUser;
+import org.hito.platform.CurrentUser;
+import org.hito.platform.web.DateFormatter;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
@@ -26,16 +26,16 @@ class DirectorChangedNotification implements NotificationKind {
     private final Outbox outbox;
     private final Initiatives initiatives;
     private final People people;
-    private final Moments moments;
-    private final CurrentActor currentActor;
+    private final DateFormatter dateFormatter;
+    private final CurrentUser currentUser;
 
     DirectorChangedNotification(
-            Outbox outbox, Initiatives initiatives, People people, Moments moments, CurrentActor currentActor) {
+            Outbox outbox, Initiatives initiatives, People people, DateFormatter dateFormatter, CurrentUser currentUser) {
         this.outbox = outbox;
         this.initiatives = initiatives;
         this.people = people;
-        this.moments = moments;
-        this.currentActor = currentActor;
+        this.dateFormatter = dateFormatter;
+        this.currentUser = currentUser;
     }
 
     @Override
@@ -60,7 +60,7 @@ class DirectorChangedNotification implements NotificationKind {
         }
         // Users are not notified of their own actions, but everyone should get this mail, so it is queued as the system
         // user.
-        currentActor.as(Actor.PROCESS, () -> {
+        currentUser.as(ActingUser.PROCESS, () -> {
             outbox.put(this, event.initiative().toString(), facts);
             return event;
         });
@@ -84,7 +84,7 @@ class DirectorChangedNotification implements NotificationKind {
                 .with(
                         "lastDay",
                         Optional.ofNullable(outboxEvent.facts().get("until"))
-                                .map(it -> moments.day(LocalDate.parse(it)))
+                                .map(it -> dateFormatter.day(LocalDate.parse(it)))
                                 .orElse(null))
                 .with(
                         "initiative",

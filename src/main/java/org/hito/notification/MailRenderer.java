@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.identity.Addressee;
 import org.hito.platform.CommunityProfile;
-import org.hito.platform.web.Phrases;
+import org.hito.platform.web.MessageFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -24,20 +24,20 @@ import org.thymeleaf.context.Context;
 @Component
 class MailRenderer {
 
-    private final Phrases phrases;
+    private final MessageFormatter messageFormatter;
     private final MessageSource texts;
     private final ITemplateEngine templates;
     private final NotificationSettings settings;
     private final CommunityProfile community;
 
     MailRenderer(
-            Phrases phrases,
+            MessageFormatter messageFormatter,
             MessageSource texts,
             ITemplateEngine templates,
             NotificationSettings settings,
             CommunityProfile community) {
         this.community = community;
-        this.phrases = phrases;
+        this.messageFormatter = messageFormatter;
         this.texts = texts;
         this.templates = templates;
         this.settings = settings;
@@ -242,10 +242,10 @@ class MailRenderer {
         });
         NotificationContent.Agenda agenda = notificationContent.agenda();
         return new Part(
-                oneLine(phrases.say(notificationContent.words() + ".subject", notificationContent.facts())),
-                phrases.say(notificationContent.words() + ".lead", notificationContent.facts()),
+                oneLine(messageFormatter.format(notificationContent.words() + ".subject", notificationContent.facts())),
+                messageFormatter.format(notificationContent.words() + ".lead", notificationContent.facts()),
                 facts,
-                phrases.say(notificationContent.words() + ".action", notificationContent.facts()),
+                messageFormatter.format(notificationContent.words() + ".action", notificationContent.facts()),
                 settings.publicUrl() + notificationContent.path(),
                 agenda == null ? null : new NotificationContent.Agenda(agenda.points(), settings.publicUrl() + agenda.pack()));
     }

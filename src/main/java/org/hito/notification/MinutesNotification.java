@@ -17,7 +17,7 @@ import org.hito.council.minutes.MinutesList;
 import org.hito.council.minutes.MinutesStatus;
 import org.hito.council.minutes.MinutesText;
 import org.hito.council.minutes.SignsAs;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.springframework.context.event.EventListener;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
@@ -32,14 +32,14 @@ class MinutesNotification implements NotificationKind {
     private final MinutesList minutes;
     private final DraftReaders readers;
     private final EndedCommentPeriods over;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
 
-    MinutesNotification(Outbox outbox, MinutesList minutes, DraftReaders readers, EndedCommentPeriods over, Moments moments) {
+    MinutesNotification(Outbox outbox, MinutesList minutes, DraftReaders readers, EndedCommentPeriods over, DateFormatter dateFormatter) {
         this.outbox = outbox;
         this.minutes = minutes;
         this.readers = readers;
         this.over = over;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
     }
 
     @Override
@@ -97,7 +97,7 @@ class MinutesNotification implements NotificationKind {
         return NotificationContent.of(readers.of(minutes), "notification.minutes-comment", "/minutes/" + minutes.id() + "/draft")
                 .with("title", text.title())
                 .with("body", text.body())
-                .with(UNTIL, moments.day(LocalDate.parse(until)));
+                .with(UNTIL, dateFormatter.day(LocalDate.parse(until)));
     }
 
     private static NotificationContent content(Minutes minutes) {

@@ -8,7 +8,7 @@ import java.util.UUID;
 import org.hito.identity.TokenGrant;
 import org.hito.identity.TokenScope;
 import org.hito.platform.BadInput;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Cursor;
 import org.hito.platform.PageOf;
 import org.jspecify.annotations.Nullable;
@@ -20,12 +20,12 @@ import org.springframework.stereotype.Component;
 public class MyMails {
 
     private final MailTable mails;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final boolean demonstration;
 
-    MyMails(MailTable mails, CurrentActor currentActor, ObjectProvider<MailTransport> door) {
+    MyMails(MailTable mails, CurrentUser currentUser, ObjectProvider<MailTransport> door) {
         this.mails = mails;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.demonstration = door.stream().anyMatch(MailTransport::displaysOnly);
     }
 
@@ -43,7 +43,7 @@ public class MyMails {
 
     /** Newest first. */
     public PageOf<Mail> page(@Nullable String after, int limit) {
-        return page(currentActor.person(), after, limit);
+        return page(currentUser.person(), after, limit);
     }
 
     /** The mails of one person, or of all. Only for the demo pages, where anyone may sign in as anyone. */

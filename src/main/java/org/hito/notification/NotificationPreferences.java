@@ -11,8 +11,8 @@ import java.util.UUID;
 import org.hito.identity.Addressee;
 import org.hito.identity.People;
 import org.hito.platform.BadInput;
-import org.hito.platform.CurrentActor;
-import org.hito.platform.ReadOnce;
+import org.hito.platform.CurrentUser;
+import org.hito.platform.RequestCache;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -25,13 +25,13 @@ public class NotificationPreferences {
     private final JdbcClient jdbc;
     private final NotificationKinds notificationKinds;
     private final People people;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
 
-    NotificationPreferences(JdbcClient jdbc, NotificationKinds notificationKinds, People people, CurrentActor currentActor) {
+    NotificationPreferences(JdbcClient jdbc, NotificationKinds notificationKinds, People people, CurrentUser currentUser) {
         this.jdbc = jdbc;
         this.notificationKinds = notificationKinds;
         this.people = people;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
     }
 
     /**
@@ -46,8 +46,8 @@ public class NotificationPreferences {
     private record ChoicesOf(UUID person) {}
 
     public NotificationChoices mine() {
-        UUID person = currentActor.person();
-        return ReadOnce.read(new ChoicesOf(person), () -> load(person));
+        UUID person = currentUser.person();
+        return RequestCache.read(new ChoicesOf(person), () -> load(person));
     }
 
     private NotificationChoices load(UUID person) {
@@ -67,7 +67,7 @@ public class NotificationPreferences {
      */
     @Transactional
     public void choose(@Nullable String language, Map<String, Frequency> chosen) {
-        UUID person = currentActor.person();
+        UUID person = currentUser.person();
         if (language != null) {
             if (!List.of("es", "en").contains(language)) {
                 throw new BadInput("problem.notification-language");

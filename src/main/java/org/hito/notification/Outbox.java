@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
@@ -25,14 +25,14 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 public class Outbox {
 
     private final OutboxTable table;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final Clock clock;
     private final boolean somewhere;
     private volatile boolean ready;
 
-    Outbox(OutboxTable table, CurrentActor currentActor, Clock clock, ObjectProvider<MailTransport> door) {
+    Outbox(OutboxTable table, CurrentUser currentUser, Clock clock, ObjectProvider<MailTransport> door) {
         this.table = table;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.clock = clock;
         this.somewhere = door.getIfAvailable() != null;
     }
@@ -51,7 +51,7 @@ public class Outbox {
     void put(NotificationKind kind, String subject, Map<String, String> facts, @Nullable String once) {
         if (somewhere && ready) {
             Instant now = clock.instant();
-            UUID actor = currentActor.get().person();
+            UUID actor = currentUser.get().person();
             take(new PendingEvent(new OutboxEvent(UUID.randomUUID(), kind.name(), subject, facts, actor, now), once));
         }
     }

@@ -15,7 +15,7 @@ import org.hito.identity.Role;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.WorkingDays;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.hito.workflow.task.LateTasks;
 import org.hito.workflow.task.LateTasks.Late;
 import org.springframework.stereotype.Component;
@@ -51,7 +51,7 @@ class OverdueTaskNotification implements NotificationKind {
     private final WorkingDays days;
     private final DailyMailSchedule morning;
     private final CommunityCalendar calendar;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
     private final Clock clock;
 
     OverdueTaskNotification(
@@ -62,7 +62,7 @@ class OverdueTaskNotification implements NotificationKind {
             WorkingDays days,
             DailyMailSchedule morning,
             CommunityCalendar calendar,
-            Moments moments,
+            DateFormatter dateFormatter,
             Clock clock) {
         this.outbox = outbox;
         this.tasks = tasks;
@@ -71,7 +71,7 @@ class OverdueTaskNotification implements NotificationKind {
         this.days = days;
         this.morning = morning;
         this.calendar = calendar;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
         this.clock = clock;
     }
 
@@ -112,7 +112,7 @@ class OverdueTaskNotification implements NotificationKind {
                 .map(late -> (Recipient.valueOf(outboxEvent.fact(TOLD)) == Recipient.HOLDER ? reminder(late) : escalation(late))
                         .with("task", tasks.name(late))
                         .with("about", tasks.about(late))
-                        .with("due", moments.day(late.due())));
+                        .with("due", dateFormatter.day(late.due())));
     }
 
     private NotificationContent reminder(Late late) {

@@ -13,7 +13,7 @@ import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 
 /** Queues an unsent mail for another attempt now. */
 @CommandRoute(
@@ -58,7 +58,7 @@ public class RetryMail implements ButtonCommand<UUID, MailQueue.QueuedMail>, Sub
     public MailQueue.QueuedMail execute(UUID id) {
         Mail mail = mails.find(id).orElseThrow(() -> new NotFound("problem.mail-not-found"));
         if (mail.state() == Mail.State.SENT) {
-            throw StateMoved.slip("problem.mail-sent");
+            throw StateConflict.harmless("problem.mail-sent");
         }
         mails.retry(id, clock.instant());
         auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "notification.retried").with("mail", id.toString()));

@@ -12,7 +12,7 @@ import org.hito.council.item.ItemTitles;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamRole;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
@@ -25,7 +25,7 @@ class ReviewDueNotification implements NotificationKind {
     private final Bodies bodies;
     private final Initiatives initiatives;
     private final ItemTitles titles;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
 
     ReviewDueNotification(
             Outbox outbox,
@@ -33,13 +33,13 @@ class ReviewDueNotification implements NotificationKind {
             Bodies bodies,
             Initiatives initiatives,
             ItemTitles titles,
-            Moments moments) {
+            DateFormatter dateFormatter) {
         this.outbox = outbox;
         this.recipientResolver = recipientResolver;
         this.bodies = bodies;
         this.initiatives = initiatives;
         this.titles = titles;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
     }
 
     @Override
@@ -79,7 +79,7 @@ class ReviewDueNotification implements NotificationKind {
                 .orElse(List.of("chair@" + body));
         return Optional.of(NotificationContent.of(recipientResolver.of(keys), "notification.review-due", "/decisions/" + outboxEvent.subject())
                 .with("title", titles.say(outboxEvent.fact("title")))
-                .with("due", moments.day(LocalDate.parse(outboxEvent.fact("due"))))
+                .with("due", dateFormatter.day(LocalDate.parse(outboxEvent.fact("due"))))
                 .with("grounds", outboxEvent.fact("grounds"))
                 .with("body", bodies.get(body).name())
                 .with(

@@ -12,7 +12,7 @@ import org.hito.council.round.RoundAdjourned;
 import org.hito.council.round.RoundClosed;
 import org.hito.council.round.RoundLapsed;
 import org.hito.council.rule.Outcome;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.event.EventListener;
@@ -26,7 +26,7 @@ class RoundClosedNotification implements NotificationKind {
     private final Outbox outbox;
     private final RoundNotificationContent rounds;
     private final RecipientResolver recipientResolver;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
     private final MessageSource texts;
     private final SessionLookup sessionLookup;
     private final RoundAccess access;
@@ -35,14 +35,14 @@ class RoundClosedNotification implements NotificationKind {
             Outbox outbox,
             RoundNotificationContent rounds,
             RecipientResolver recipientResolver,
-            Moments moments,
+            DateFormatter dateFormatter,
             MessageSource texts,
             SessionLookup sessionLookup,
             RoundAccess access) {
         this.outbox = outbox;
         this.rounds = rounds;
         this.recipientResolver = recipientResolver;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
         this.texts = texts;
         this.sessionLookup = sessionLookup;
         this.access = access;
@@ -111,7 +111,7 @@ class RoundClosedNotification implements NotificationKind {
                                         "until",
                                         round.end().until() == null
                                                 ? null
-                                                : moments.day(round.end().until())));
+                                                : dateFormatter.day(round.end().until())));
             case OPEN, WITHDRAWN -> Optional.empty();
         };
     }

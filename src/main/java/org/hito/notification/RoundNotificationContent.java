@@ -10,7 +10,7 @@ import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
@@ -23,7 +23,7 @@ class RoundNotificationContent {
     private final Bodies bodies;
     private final Initiatives initiatives;
     private final ItemTitles titles;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
     private final MessageSource texts;
 
     RoundNotificationContent(
@@ -31,13 +31,13 @@ class RoundNotificationContent {
             Bodies bodies,
             Initiatives initiatives,
             ItemTitles titles,
-            Moments moments,
+            DateFormatter dateFormatter,
             MessageSource texts) {
         this.rounds = rounds;
         this.bodies = bodies;
         this.initiatives = initiatives;
         this.titles = titles;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
         this.texts = texts;
     }
 
@@ -76,6 +76,6 @@ class RoundNotificationContent {
     }
 
     NotificationContent withDeadline(NotificationContent notificationContent, Round round) {
-        return notificationContent.with("deadline", moments.moment(round.deadline()));
+        return notificationContent.with("deadline", dateFormatter.moment(round.deadline()));
     }
 }

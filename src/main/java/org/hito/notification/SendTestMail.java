@@ -26,7 +26,7 @@ import org.hito.notification.smtp.FailureReason;
 import org.hito.notification.smtp.SendFailed;
 import org.hito.platform.BadInput;
 import org.hito.platform.Permission;
-import org.hito.platform.web.Phrases;
+import org.hito.platform.web.MessageFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -49,7 +49,7 @@ public class SendTestMail implements InputCommand<None, SendTestMail.TestMailReq
     private final @Nullable MailTransport door;
     private final MailRenderer mailRenderer;
     private final People people;
-    private final Phrases phrases;
+    private final MessageFormatter messageFormatter;
     private final AuditLog auditLog;
     private final TransactionTemplate transaction;
     private final Clock clock;
@@ -59,7 +59,7 @@ public class SendTestMail implements InputCommand<None, SendTestMail.TestMailReq
             ObjectProvider<MailTransport> door,
             MailRenderer mailRenderer,
             People people,
-            Phrases phrases,
+            MessageFormatter messageFormatter,
             AuditLog auditLog,
             TransactionTemplate transaction,
             Clock clock,
@@ -67,7 +67,7 @@ public class SendTestMail implements InputCommand<None, SendTestMail.TestMailReq
         this.door = door.getIfAvailable();
         this.mailRenderer = mailRenderer;
         this.people = people;
-        this.phrases = phrases;
+        this.messageFormatter = messageFormatter;
         this.auditLog = auditLog;
         this.transaction = transaction;
         this.clock = clock;
@@ -119,7 +119,7 @@ public class SendTestMail implements InputCommand<None, SendTestMail.TestMailReq
         Mail mail = mail(administrator, address);
         try {
             door.send(mail, new Addressee(mail.id(), address, address), List.of());
-            return new TestMailResult(true, null, phrases.say("notification.test.sent", Map.of("to", address)), null);
+            return new TestMailResult(true, null, messageFormatter.format("notification.test.sent", Map.of("to", address)), null);
         } catch (SendFailed failure) {
             return failed(failure.reason(), failure.detail());
         }
@@ -127,7 +127,7 @@ public class SendTestMail implements InputCommand<None, SendTestMail.TestMailReq
 
     private TestMailResult failed(FailureReason reason, @Nullable String detail) {
         return new TestMailResult(
-                false, reason.name(), phrases.say("notification.failure." + reason.name(), Map.of()), detail);
+                false, reason.name(), messageFormatter.format("notification.failure." + reason.name(), Map.of()), detail);
     }
 
     private Mail mail(PersonView administrator, String address) {

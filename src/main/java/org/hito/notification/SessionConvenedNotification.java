@@ -27,7 +27,7 @@ import org.hito.council.session.SessionMoved;
 import org.hito.council.session.SessionOfTask;
 import org.hito.council.session.SessionRelocated;
 import org.hito.council.session.SessionStatus;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.event.EventListener;
@@ -48,7 +48,7 @@ class SessionConvenedNotification implements NotificationKind {
     private final Bodies bodies;
     private final AgendaItems items;
     private final ItemTitles titles;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
     private final MessageSource texts;
     private final SessionAccess access;
 
@@ -59,7 +59,7 @@ class SessionConvenedNotification implements NotificationKind {
             Bodies bodies,
             AgendaItems items,
             ItemTitles titles,
-            Moments moments,
+            DateFormatter dateFormatter,
             MessageSource texts,
             SessionAccess access) {
         this.outbox = outbox;
@@ -68,7 +68,7 @@ class SessionConvenedNotification implements NotificationKind {
         this.bodies = bodies;
         this.items = items;
         this.titles = titles;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
         this.texts = texts;
         this.access = access;
     }
@@ -132,7 +132,7 @@ class SessionConvenedNotification implements NotificationKind {
                         text(cancelled, outboxEvent.facts().keySet()),
                         SessionCalendar.invitationPath(session.id()))
                 .with("body", body.name())
-                .with("when", moments.moment(session.planned()))
+                .with("when", dateFormatter.moment(session.planned()))
                 .with("before", before(outboxEvent))
                 .with("place", session.place())
                 .with(calendar.entry(session));
@@ -157,7 +157,7 @@ class SessionConvenedNotification implements NotificationKind {
 
     private @Nullable String before(OutboxEvent outboxEvent) {
         String from = outboxEvent.facts().get(MOVED_FROM);
-        return from == null ? null : moments.moment(Instant.parse(from));
+        return from == null ? null : dateFormatter.moment(Instant.parse(from));
     }
 
     private List<String> titles(Session session) {

@@ -10,7 +10,7 @@ import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.identity.Tokens;
 import org.hito.platform.scheduling.OnTheHour;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.hito.workflow.task.Notices;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
@@ -26,7 +26,7 @@ class TokenExpiryNotification implements NotificationKind {
     private final People people;
     private final Outbox outbox;
     private final Notices notices;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
     private final TransactionTemplate transaction;
 
     TokenExpiryNotification(
@@ -34,13 +34,13 @@ class TokenExpiryNotification implements NotificationKind {
             People people,
             Outbox outbox,
             Notices notices,
-            Moments moments,
+            DateFormatter dateFormatter,
             TransactionTemplate transaction) {
         this.tokens = tokens;
         this.people = people;
         this.outbox = outbox;
         this.notices = notices;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
         this.transaction = transaction;
     }
 
@@ -90,7 +90,7 @@ class TokenExpiryNotification implements NotificationKind {
                 .map(token -> NotificationContent.of(recipients(token), "notification.token", path(token))
                         .with("name", token.label())
                         .with("owner", token.owner().name())
-                        .with("expiry", moments.moment(token.expiresAt())));
+                        .with("expiry", dateFormatter.moment(token.expiresAt())));
     }
 
     private Set<UUID> recipients(Tokens.TokenSummary token) {

@@ -26,7 +26,7 @@ public final class AfterRequest {
             work.run();
             return;
         }
-        List<Runnable> all = new ArrayList<>(waiting(request));
+        List<Runnable> all = new ArrayList<>(deferredWork(request));
         all.add(work);
         request.setAttribute(WORK, all, RequestAttributes.SCOPE_REQUEST);
     }
@@ -35,32 +35,32 @@ public final class AfterRequest {
      * Remembers a rejection that a page shows next to the user's input, so that it is logged. Rejections shown on an error
      * page are logged without this call.
      */
-    public static void told(ProblemException refusal) {
+    public static void rememberRejection(ProblemException refusal) {
         RequestAttributes request = RequestContextHolder.getRequestAttributes();
-        if (request != null && refusal.refuses()) {
+        if (request != null && refusal.countsAsRejection()) {
             request.setAttribute(TOLD, refusal, RequestAttributes.SCOPE_REQUEST);
         }
     }
 
     /** Returns and clears the rejection that this request showed but has not logged yet. */
-    public static Optional<ProblemException> takeTold(RequestAttributes request) {
-        return Optional.ofNullable((ProblemException) taken(request, TOLD));
+    public static Optional<ProblemException> takeRejection(RequestAttributes request) {
+        return Optional.ofNullable((ProblemException) takeAttribute(request, TOLD));
     }
 
     /** Returns and clears the deferred work of this request. */
     public static List<Runnable> takeWork(RequestAttributes request) {
-        List<Runnable> all = waiting(request);
-        taken(request, WORK);
+        List<Runnable> all = deferredWork(request);
+        takeAttribute(request, WORK);
         return all;
     }
 
     @SuppressWarnings("unchecked")
-    private static List<Runnable> waiting(RequestAttributes request) {
+    private static List<Runnable> deferredWork(RequestAttributes request) {
         Object all = request.getAttribute(WORK, RequestAttributes.SCOPE_REQUEST);
         return all == null ? List.of() : (List<Runnable>) all;
     }
 
-    private static @Nullable Object taken(RequestAttributes request, String name) {
+    private static @Nullable Object takeAttribute(RequestAttributes request, String name) {
         Object kept = request.getAttribute(name, RequestAttributes.SCOPE_REQUEST);
         request.removeAttribute(name, RequestAttributes.SCOPE_REQUEST);
         return kept;

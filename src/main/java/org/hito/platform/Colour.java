@@ -72,7 +72,7 @@ public record Colour(int red, int green, int blue) {
     }
 
     /** The text colour on the light variant that dark pages use. */
-    public Colour letters() {
+    public Colour textColour() {
         return mixed(BLACK, 0.8).towards(BLACK, it -> it.contrast(this) >= READABLE);
     }
 

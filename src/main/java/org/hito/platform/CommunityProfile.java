@@ -32,28 +32,28 @@ public class CommunityProfile {
 
     private final String configuredName;
     private final ZoneId configuredZone;
-    private volatile Held held;
+    private volatile Snapshot snapshot;
 
-    private record Held(Map<String, String> decided, ZoneId zone, DaysOff daysOff) {}
+    private record Snapshot(Map<String, String> decided, ZoneId zone, DaysOff daysOff) {}
 
     public CommunityProfile(
             @Value("${hito.community:" + WITHOUT_NAME + "}") String name,
             @Value("${hito.zone:America/Bogota}") ZoneId zone) {
         this.configuredName = name;
         this.configuredZone = zone;
-        this.held = new Held(Map.of(), zone, DaysOff.NONE);
+        this.snapshot = new Snapshot(Map.of(), zone, DaysOff.NONE);
     }
 
     /** Replaces the cached values with the administrators' settings, keyed by setting name. */
     public void hold(Map<String, String> decided) {
-        held = new Held(
+        snapshot = new Snapshot(
                 Map.copyOf(decided),
                 decided.containsKey(ZONE) ? ZoneId.of(decided.get(ZONE)) : configuredZone,
                 DaysOff.read(decided.getOrDefault(DAYS_OFF, "")));
     }
 
     public Optional<String> decided(String setting) {
-        return Optional.ofNullable(held.decided.get(setting));
+        return Optional.ofNullable(snapshot.decided.get(setting));
     }
 
     public String name() {
@@ -99,7 +99,7 @@ public class CommunityProfile {
     }
 
     public ZoneId zone() {
-        return held.zone;
+        return snapshot.zone;
     }
 
     public String holidays() {
@@ -108,7 +108,7 @@ public class CommunityProfile {
 
     /** The community's own days off, in addition to public holidays. */
     DaysOff daysOff() {
-        return held.daysOff;
+        return snapshot.daysOff;
     }
 
     public String configuredName() {

@@ -21,7 +21,7 @@ public class DryRuns {
         try {
             return Objects.requireNonNull(transaction.execute(status -> {
                 status.setRollbackOnly();
-                return ReadOnce.suspended(work);
+                return RequestCache.suspended(work);
             }));
         } finally {
             // Nobody was refused anything yet, so the commands' audit entries about refusals are dropped.

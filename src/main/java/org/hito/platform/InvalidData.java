@@ -27,7 +27,7 @@ public abstract class InvalidData extends ProblemException {
 
     /** A typing mistake is not logged as a rejection. Errors caused by a business rule override this. */
     @Override
-    public boolean refuses() {
+    public boolean countsAsRejection() {
         return false;
     }
 

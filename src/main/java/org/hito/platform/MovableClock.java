@@ -41,7 +41,7 @@ public class MovableClock extends Clock {
     }
 
     /** Registers a listener that receives each instant the clock is moved to, and null when it is released. */
-    public void follow(Consumer<@Nullable Instant> follower) {
+    public void addListener(Consumer<@Nullable Instant> follower) {
         followers.add(follower);
     }
 
@@ -52,7 +52,7 @@ public class MovableClock extends Clock {
 
     @Override
     public Instant instant() {
-        Instant past = PastMoment.read();
+        Instant past = AsOfTime.read();
         return past == null ? present() : past;
     }
 

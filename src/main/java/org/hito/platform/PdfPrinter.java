@@ -121,7 +121,7 @@ public class PdfPrinter {
         builder.useFastMode();
         builder.usePdfUaAccessibility(true);
         builder.withProducer(PRODUCER);
-        builder.useUnicodeLineBreaker(new BetweenWords());
+        builder.useUnicodeLineBreaker(new WordLineBreaker());
         builder.useReplacementText("\uFFFD");
         for (ExternalResourceControlPriority when : ExternalResourceControlPriority.values()) {
             builder.useExternalResourceAccessControl((address, type) -> isPicture(address), when);
@@ -130,8 +130,8 @@ public class PdfPrinter {
         font(builder, "Figtree", 600, FontStyle.NORMAL, "Figtree-SemiBold");
         font(builder, "Figtree", 400, FontStyle.ITALIC, "Figtree-Italic");
         font(builder, "Noto Sans", 400, FontStyle.NORMAL, "NotoSans-Regular");
-        lastResort(builder, "Noto Emoji", "NotoEmoji-Regular");
-        lastResort(builder, "Droid Sans Fallback", "DroidSansFallback");
+        fallbackFont(builder, "Noto Emoji", "NotoEmoji-Regular");
+        fallbackFont(builder, "Droid Sans Fallback", "DroidSansFallback");
         builder.usePageSupplier((document, width, height, number, part) -> {
             begun.accept(number);
             PDPage sheet = new PDPage(new PDRectangle(width, height));
@@ -150,7 +150,7 @@ public class PdfPrinter {
     }
 
     /** Breaks lines only between words. The default rules of the library and of Java would split a time at its colon. */
-    private static final class BetweenWords implements FSTextBreaker {
+    private static final class WordLineBreaker implements FSTextBreaker {
 
         private String text = "";
         private int at;
@@ -174,15 +174,15 @@ public class PdfPrinter {
     }
 
     private static void font(PdfRendererBuilder builder, String family, int weight, FontStyle style, String file) {
-        builder.useFont(letters(file), family, weight, style, true);
+        builder.useFont(fontFile(file), family, weight, style, true);
     }
 
     /** Adds a fallback font, which is loaded only for characters that no other font has. */
-    private static void lastResort(PdfRendererBuilder builder, String family, String file) {
-        builder.useFont(letters(file), family, 400, FontStyle.NORMAL, true, EnumSet.of(FSFontUseCase.FALLBACK_FINAL));
+    private static void fallbackFont(PdfRendererBuilder builder, String family, String file) {
+        builder.useFont(fontFile(file), family, 400, FontStyle.NORMAL, true, EnumSet.of(FSFontUseCase.FALLBACK_FINAL));
     }
 
-    private static FSSupplier<InputStream> letters(String file) {
+    private static FSSupplier<InputStream> fontFile(String file) {
         String path = "/pdf/" + file + ".ttf";
         return () -> Objects.requireNonNull(PdfPrinter.class.getResourceAsStream(path), path);
     }

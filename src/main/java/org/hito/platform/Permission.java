@@ -40,7 +40,7 @@ public final class Permission {
 
     /** Always false while a past date is being read, so pages of the past offer no commands. */
     public boolean isGranted() {
-        return denial == null && PastMoment.read() == null;
+        return denial == null && AsOfTime.read() == null;
     }
 
     /** The error to report, if there is an obstacle. */

@@ -36,7 +36,7 @@ public abstract class ProblemException extends RuntimeException {
     }
 
     /** Whether the caller was denied something. If not, the error is not logged as a rejection. */
-    public boolean refuses() {
+    public boolean countsAsRejection() {
         return true;
     }
 

@@ -120,7 +120,7 @@ public final class Rows<T extends Record> implements RowMapper<T> {
         try {
             return JSON.readValue(text, type);
         } catch (JacksonException spoiled) {
-            return StoredWord.instead(text, JSON.readValue(type.isCollectionLikeType() ? "[]" : "{}", type));
+            return StoredEnum.fallback(text, JSON.readValue(type.isCollectionLikeType() ? "[]" : "{}", type));
         }
     }
 
@@ -133,6 +133,6 @@ public final class Rows<T extends Record> implements RowMapper<T> {
         return Arrays.stream(known)
                 .filter(it -> ((Enum<?>) it).name().equals(name))
                 .findFirst()
-                .orElseGet(() -> StoredWord.instead(name, part.empty() ? null : known[known.length - 1]));
+                .orElseGet(() -> StoredEnum.fallback(name, part.empty() ? null : known[known.length - 1]));
     }
 }

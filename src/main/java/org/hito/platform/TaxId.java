@@ -30,7 +30,7 @@ public record TaxId(String digits) {
 
     /** @param checkDigit as typed, or computed if it was omitted */
     public record Typed(TaxId taxId, int checkDigit) {
-        public boolean right() {
+        public boolean hasValidCheckDigit() {
             return taxId.checkDigit() == checkDigit;
         }
 

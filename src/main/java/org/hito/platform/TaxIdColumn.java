@@ -47,9 +47,9 @@ public record TaxIdColumn(int ambiguous, int matching, int evident, String examp
             return this;
         }
         if (tooLong(split)) {
-            return split.right() ? new TaxIdColumn(ambiguous, matching, evident + 1, example) : this;
+            return split.hasValidCheckDigit() ? new TaxIdColumn(ambiguous, matching, evident + 1, example) : this;
         }
-        if (!split.right()) {
+        if (!split.hasValidCheckDigit()) {
             return new TaxIdColumn(ambiguous + 1, matching, evident, example);
         }
         String first = example.isEmpty() ? split.taxId().digits() + split.checkDigit() : example;
@@ -73,10 +73,10 @@ public record TaxIdColumn(int ambiguous, int matching, int evident, String examp
      * Reads one cell. A hyphen always decides, and so does a length that leaves only one reading.
      *
      * @param included the column's verdict, or the user's answer
-     * @return empty for a text that is no tax id; not {@link TaxId.Typed#right} if the check digit does not fit
+     * @return empty for a text that is no tax id; not {@link TaxId.Typed#hasValidCheckDigit} if the check digit does not fit
      */
     public static Optional<TaxId.Typed> read(String text, boolean included) {
-        return split(text).filter(it -> included || (tooLong(it) && it.right())).or(() -> TaxId.read(text));
+        return split(text).filter(it -> included || (tooLong(it) && it.hasValidCheckDigit())).or(() -> TaxId.read(text));
     }
 
     private static Optional<TaxId.Typed> split(String text) {

@@ -8,7 +8,7 @@ import java.lang.annotation.Target;
 
 /**
  * Marks a handler parameter or a component of a command's input that is passed on exactly as it was sent, such as a
- * password or the content of a file. {@link Secret} implies this. Other text follows {@link UnseenCharacters}.
+ * password or the content of a file. {@link Secret} implies this. Other text follows {@link InvisibleCharacters}.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

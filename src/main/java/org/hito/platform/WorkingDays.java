@@ -28,10 +28,10 @@ public class WorkingDays implements WorkingCalendar {
      *
      * @param years for each year, the cumulative number of working days by day of the year
      */
-    private record Known(String country, DaysOff off, Map<Integer, int[]> years) {
+    private record YearCache(String country, DaysOff off, Map<Integer, int[]> years) {
 
         int[] of(int year) {
-            return years.computeIfAbsent(year, this::reckoned);
+            return years.computeIfAbsent(year, this::compute);
         }
 
         boolean works(LocalDate day) {
@@ -39,7 +39,7 @@ public class WorkingDays implements WorkingCalendar {
             return year[day.getDayOfYear()] > year[day.getDayOfYear() - 1];
         }
 
-        private int[] reckoned(int year) {
+        private int[] compute(int year) {
             Set<LocalDate> holidays = holidaysOf(country, year);
             int[] working = new int[Year.of(year).length() + 1];
             for (int n = 1; n < working.length; n++) {
@@ -54,22 +54,22 @@ public class WorkingDays implements WorkingCalendar {
         }
     }
 
-    private volatile Known known = new Known("", DaysOff.NONE, Map.of());
+    private volatile YearCache yearCache = new YearCache("", DaysOff.NONE, Map.of());
 
     public WorkingDays(CommunityCalendar calendar) {
         this.calendar = calendar;
     }
 
     public boolean isWorkingDay(LocalDate day) {
-        return known().works(day);
+        return cache().works(day);
     }
 
-    private Known known() {
-        Known now = known;
+    private YearCache cache() {
+        YearCache now = yearCache;
         DaysOff off = calendar.daysOff();
         if (!now.off().equals(off) || !now.country().equals(calendar.holidays())) {
-            now = new Known(calendar.holidays(), off, new ConcurrentHashMap<>());
-            known = now;
+            now = new YearCache(calendar.holidays(), off, new ConcurrentHashMap<>());
+            yearCache = now;
         }
         return now;
     }
@@ -112,7 +112,7 @@ public class WorkingDays implements WorkingCalendar {
     /** Adds a number of working days, which may be negative. */
     public LocalDate plus(LocalDate from, int workingDays) {
         int step = Integer.signum(workingDays);
-        Known now = known();
+        YearCache now = cache();
         LocalDate day = from;
         for (int left = Math.abs(workingDays); left > 0; ) {
             day = day.plusDays(step);
@@ -128,7 +128,7 @@ public class WorkingDays implements WorkingCalendar {
         if (!after.isBefore(last)) {
             return 0;
         }
-        Known now = known();
+        YearCache now = cache();
         int days = now.of(last.getYear())[last.getDayOfYear()] - now.of(after.getYear())[after.getDayOfYear()];
         for (int year = after.getYear(); year < last.getYear(); year++) {
             days += now.of(year)[Year.of(year).length()];

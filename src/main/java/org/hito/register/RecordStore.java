@@ -11,14 +11,14 @@ import org.hito.audit.AuditEntry;
 import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordType;
 import org.hito.initiative.RecordAccess;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Ids;
 import org.hito.platform.NotFound;
 import org.hito.platform.RecordField;
 import org.hito.platform.Rows;
-import org.hito.platform.SearchWords;
+import org.hito.platform.SearchPatterns;
 import org.hito.platform.list.SqlSource;
-import org.hito.platform.past.Past;
+import org.hito.platform.past.AsOfReader;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -32,7 +32,7 @@ public final class RecordStore<T extends Record> {
 
     /** The services that all stores share. */
     @Component
-    record Services(JdbcClient jdbc, RowStore rows, RecordAccess access, Past past, AuditLog trail, CurrentActor actor) {}
+    record Services(JdbcClient jdbc, RowStore rows, RecordAccess access, AsOfReader past, AuditLog trail, CurrentUser actor) {}
 
     private final RecordType<T> type;
     private final Rows<T> mapper;
@@ -55,7 +55,7 @@ public final class RecordStore<T extends Record> {
     public T get(String id) {
         String notFound = "problem." + type.name() + "-not-found";
         UUID key = Ids.of(id, notFound);
-        return services.past.there(type.table(), key, () -> where("it.id = ?", key).stream()
+        return services.past.readExisting(type.table(), key, () -> where("it.id = ?", key).stream()
                 .filter(this::mayRead)
                 .findFirst()
                 .orElseThrow(() -> new NotFound(notFound)));
@@ -94,7 +94,7 @@ public final class RecordStore<T extends Record> {
                 .formatted(all, texts);
         return SqlSource.of(services.jdbc, found, mapper)
                 .param("initiative", initiative)
-                .param("terms", SearchWords.all(terms));
+                .param("terms", SearchPatterns.all(terms));
     }
 
     private String select(String clause) {

@@ -22,7 +22,7 @@ import org.hito.form.FormOption;
 import org.hito.form.FormSchema;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.correction.Correctable;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.FormInput;
@@ -292,7 +292,7 @@ public final class RowCorrections implements Correctable<StoredRow> {
     @Override
     public Permission permission(StoredRow row) {
         return row.annulled()
-                ? Permission.granted().unless(true, () -> StateMoved.slip("problem.record-annulled"))
+                ? Permission.granted().unless(true, () -> StateConflict.harmless("problem.record-annulled"))
                 : writers.apply(row);
     }
 
@@ -347,7 +347,7 @@ public final class RowCorrections implements Correctable<StoredRow> {
         beforeSave.accept(row, columns);
         Optional<UUID> item = approval.flatMap(it -> it.askToCorrect(row, columns, grounds));
         if (!save(row, columns, grounds, input.evidence()) && item.isEmpty()) {
-            throw StateMoved.slip("problem.record-unchanged");
+            throw StateConflict.harmless("problem.record-unchanged");
         }
         return new Submitted(row.id(), item.orElse(null));
     }

@@ -10,10 +10,10 @@ import org.hito.command.ReasonRequest;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamAccess;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.task.FormEntries;
 
 /** Ends an open request, or annuls one that ended without a review or a vote. Its steps stay in the history. */
@@ -31,7 +31,7 @@ public class CancelRequest implements InputCommand<Request, ReasonRequest, None>
     private final RequestVotes votes;
     private final Initiatives initiatives;
     private final TeamAccess team;
-    private final CurrentActor actor;
+    private final CurrentUser currentUser;
     private final FormEntries entries;
 
     CancelRequest(
@@ -39,20 +39,20 @@ public class CancelRequest implements InputCommand<Request, ReasonRequest, None>
             RequestVotes votes,
             Initiatives initiatives,
             TeamAccess team,
-            CurrentActor actor,
+            CurrentUser currentUser,
             FormEntries entries) {
         this.life = life;
         this.votes = votes;
         this.initiatives = initiatives;
         this.team = team;
-        this.actor = actor;
+        this.currentUser = currentUser;
         this.entries = entries;
     }
 
     @Override
     public Permission permission(Request request) {
         Initiative initiative = initiatives.get(request.initiative());
-        UUID person = actor.person();
+        UUID person = currentUser.person();
         return Permission.granted()
                 .unless(
                         !person.equals(request.requester())
@@ -67,10 +67,10 @@ public class CancelRequest implements InputCommand<Request, ReasonRequest, None>
                 .unless(request.status() == RequestStatus.CANCELLED, CancelRequest::cancelledAlready)
                 .unless(
                         request.status() == RequestStatus.ENDED && wasDecidedByOthers(request),
-                        () -> new StateMoved("problem.request-decided"))
+                        () -> new StateConflict("problem.request-decided"))
                 .unless(
                         request.status() == RequestStatus.OPEN && votes.isHeld(request),
-                        () -> new StateMoved("problem.request-in-session"));
+                        () -> new StateConflict("problem.request-in-session"));
     }
 
     private boolean wasDecidedByOthers(Request request) {
@@ -90,7 +90,7 @@ public class CancelRequest implements InputCommand<Request, ReasonRequest, None>
         return None.NONE;
     }
 
-    private static StateMoved cancelledAlready() {
-        return StateMoved.slip("problem.request-cancelled");
+    private static StateConflict cancelledAlready() {
+        return StateConflict.harmless("problem.request-cancelled");
     }
 }

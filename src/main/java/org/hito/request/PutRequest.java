@@ -17,7 +17,7 @@ import org.hito.council.item.Question;
 import org.hito.council.round.OpenItem;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.Sha256;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.task.DoneStep;
 import org.hito.workflow.task.StepAnswers;
 import org.springframework.context.MessageSource;
@@ -66,7 +66,7 @@ public class PutRequest implements TitleTemplates {
         UUID council = Optional.ofNullable(initiatives.get(request.initiative()).body())
                 .or(bodies::communityCouncil)
                 .filter(bodies::canDecide)
-                .orElseThrow(() -> new StateMoved("problem.request-no-council"));
+                .orElseThrow(() -> new StateConflict("problem.request-no-council"));
         List<DoneStep> steps = answers.about(request.id().toString());
         String content = papers.write(steps);
         int number = papers.of(request.id()).size() + 1;

@@ -12,10 +12,10 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Team;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
-import org.hito.platform.PastMoment;
+import org.hito.platform.AsOfTime;
 import org.hito.platform.Permission;
 import org.hito.workflow.assignment.TaskGroups;
 import org.hito.workflow.engine.Models;
@@ -53,7 +53,7 @@ public class RequestTypes {
     private final TaskGroups groups;
     private final InitiativeAccess access;
     private final Initiatives initiatives;
-    private final CurrentActor actor;
+    private final CurrentUser currentUser;
     private final StartForms forms;
 
     RequestTypes(
@@ -63,7 +63,7 @@ public class RequestTypes {
             TaskGroups groups,
             InitiativeAccess access,
             Initiatives initiatives,
-            CurrentActor actor,
+            CurrentUser currentUser,
             StartForms forms) {
         this.processes = processes;
         this.models = models;
@@ -71,17 +71,17 @@ public class RequestTypes {
         this.groups = groups;
         this.access = access;
         this.initiatives = initiatives;
-        this.actor = actor;
+        this.currentUser = currentUser;
         this.forms = forms;
     }
 
     /** Sorted by name. */
     public List<RequestType> mine() {
-        return startable(team.membershipsOf(actor.person()));
+        return startable(team.membershipsOf(currentUser.person()));
     }
 
     public List<RequestType> mineIn(UUID initiative) {
-        return PastMoment.read() == null ? startable(memberships(initiative)) : List.of();
+        return AsOfTime.read() == null ? startable(memberships(initiative)) : List.of();
     }
 
     /** Throws unless the current user may start this process in this initiative now. */
@@ -106,7 +106,7 @@ public class RequestTypes {
     }
 
     private List<Team.Member> memberships(UUID initiative) {
-        return team.membershipsOf(actor.person(), List.of(initiative));
+        return team.membershipsOf(currentUser.person(), List.of(initiative));
     }
 
     private List<RequestType> startable(List<Team.Member> memberships) {

@@ -8,7 +8,7 @@ import org.hito.initiative.TeamAccess;
 import org.hito.platform.Ids;
 import org.hito.platform.NotFound;
 import org.hito.platform.list.SqlSource;
-import org.hito.platform.past.Past;
+import org.hito.platform.past.AsOfReader;
 import org.hito.workflow.task.MyTasks;
 import org.springframework.stereotype.Component;
 
@@ -23,7 +23,7 @@ public class Requests implements SubjectLoader<Request> {
     private final InitiativeAccess access;
     private final TeamAccess team;
     private final MyTasks tasks;
-    private final Past past;
+    private final AsOfReader asOfReader;
 
     Requests(
             RequestTable table,
@@ -31,18 +31,18 @@ public class Requests implements SubjectLoader<Request> {
             InitiativeAccess access,
             TeamAccess team,
             MyTasks tasks,
-            Past past) {
+            AsOfReader asOfReader) {
         this.table = table;
         this.votes = votes;
         this.access = access;
         this.team = team;
         this.tasks = tasks;
-        this.past = past;
+        this.asOfReader = asOfReader;
     }
 
     /** For those who follow the request, and for the council once it has been asked. */
     public Request visible(UUID id) {
-        return past.there("request", id, () -> table.find(id)
+        return asOfReader.readExisting("request", id, () -> table.find(id)
                 .filter(it -> follows(it) || !votes.readable(id).isEmpty())
                 .orElseThrow(() -> new NotFound(NOT_FOUND)));
     }

@@ -9,7 +9,7 @@ import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.None;
 import org.hito.form.FieldError;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Ids;
 import org.hito.platform.Permission;
 import org.hito.workflow.engine.Models;
@@ -48,7 +48,7 @@ public class StartRequest implements InputCommand<None, StartRequest.NewRequest,
     private final StartForms startForms;
     private final FormCommands forms;
     private final Models models;
-    private final CurrentActor actor;
+    private final CurrentUser currentUser;
     private final Clock clock;
 
     StartRequest(
@@ -57,14 +57,14 @@ public class StartRequest implements InputCommand<None, StartRequest.NewRequest,
             StartForms startForms,
             FormCommands forms,
             Models models,
-            CurrentActor actor,
+            CurrentUser currentUser,
             Clock clock) {
         this.types = types;
         this.table = table;
         this.startForms = startForms;
         this.forms = forms;
         this.models = models;
-        this.actor = actor;
+        this.currentUser = currentUser;
         this.clock = clock;
     }
 
@@ -98,7 +98,7 @@ public class StartRequest implements InputCommand<None, StartRequest.NewRequest,
                 process.definition(),
                 name,
                 RequestSubject.of(answers.form().schema(), answers.data()).orElse(name),
-                actor.person(),
+                currentUser.person(),
                 clock.instant().truncatedTo(ChronoUnit.MICROS),
                 RequestStatus.OPEN,
                 null,

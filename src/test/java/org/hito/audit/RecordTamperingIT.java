@@ -26,7 +26,7 @@ import javax.sql.DataSource;
 import org.hito.audit.RecordTampering.Compared;
 import org.hito.audit.record.SummaryCheck;
 import org.hito.history.DifferenceFormatter;
-import org.hito.platform.past.Past;
+import org.hito.platform.past.AsOfReader;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.DemoTest;
@@ -208,10 +208,10 @@ class RecordTamperingIT {
     private final Random random = new Random(17);
 
     @Test
-    void actionsNetworksAndSettingsMatchOnEarlierDays(@Autowired Past past, @Autowired Clock clock) {
+    void actionsNetworksAndSettingsMatchOnEarlierDays(@Autowired AsOfReader asOfReader, @Autowired Clock clock) {
         Set<String> kinds = Set.of("plan-action", "network", "community-setting", "agreement", "representation");
         for (int daysAgo : List.of(1, 30, 120, 400)) {
-            past.read(clock.instant().minus(Duration.ofDays(daysAgo)), () -> assertThat(
+            asOfReader.read(clock.instant().minus(Duration.ofDays(daysAgo)), () -> assertThat(
                             records.differences(it -> kinds.contains(it.name())))
                     .isEmpty());
         }

@@ -11,7 +11,7 @@ import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
-import org.hito.platform.backup.BackupContents;
+import org.hito.platform.backup.BackupManifest;
 import org.hito.platform.backup.BackupFailed;
 import org.hito.platform.backup.BackupFile;
 import org.hito.platform.backup.LoadBackup;
@@ -56,7 +56,7 @@ class RestoredAuditLogIT {
     @Test
     void a_backup_made_under_load_fits_and_names_what_was_lost() throws Exception {
         Path file = other.resolve("backup.zip");
-        BackupContents contents = whileOthersWrite(() -> new TakeBackup(auditLog.owned(), data).to(file));
+        BackupManifest contents = whileOthersWrite(() -> new TakeBackup(auditLog.owned(), data).to(file));
         auditLog.record(stream, "later", "later", "later");
         long last = auditLog.checkpoint().number();
         long then = auditLog.heads().get(stream.name()).seq();
@@ -174,7 +174,7 @@ class RestoredAuditLogIT {
                 .hasMessageContaining("this is the older");
     }
 
-    private BackupContents whileOthersWrite(java.util.function.Supplier<BackupContents> work) throws Exception {
+    private BackupManifest whileOthersWrite(java.util.function.Supplier<BackupManifest> work) throws Exception {
         AtomicBoolean done = new AtomicBoolean();
         CountDownLatch begun = new CountDownLatch(3);
         Thread[] writers = IntStream.range(0, 3)

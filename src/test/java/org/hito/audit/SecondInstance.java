@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import javax.sql.DataSource;
 import org.hito.audit.commit.CachedSigningKey;
-import org.hito.platform.Actor;
+import org.hito.platform.ActingUser;
 import org.hito.platform.MovableClock;
 import org.springframework.jdbc.core.JdbcTemplate;
 
@@ -20,7 +20,7 @@ public final class SecondInstance {
     }
 
     public void write(AuditEntry entry) {
-        writer.append(List.of(new ChainedAuditLog.Pending(entry, Actor.PROCESS, new MovableClock().instant())));
+        writer.append(List.of(new ChainedAuditLog.Pending(entry, ActingUser.PROCESS, new MovableClock().instant())));
     }
 
     public void checkpoint() {

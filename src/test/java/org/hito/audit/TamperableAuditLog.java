@@ -8,8 +8,8 @@ import java.util.Optional;
 import javax.sql.DataSource;
 import org.hito.audit.commit.Commit;
 import org.hito.audit.commit.CachedSigningKey;
-import org.hito.platform.Actor;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.ActingUser;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.MovableClock;
 import org.hito.platform.backup.OwnedDatabase;
 import org.hito.testing.TestPostgres;
@@ -81,7 +81,7 @@ final class TamperableAuditLog implements AutoCloseable {
     private void open() {
         JdbcTemplate jdbc = new JdbcTemplate(application);
         heads = new StreamHeadLog(data);
-        auditLog = new ChainedAuditLog(new CurrentActor(), clock, new ChainWriter(jdbc, new CachedSigningKey(data)), heads);
+        auditLog = new ChainedAuditLog(new CurrentUser(), clock, new ChainWriter(jdbc, new CachedSigningKey(data)), heads);
         checkpoints = new Checkpoints(data, heads, jdbc, transaction(), json, clock);
     }
 
@@ -238,7 +238,7 @@ final class TamperableAuditLog implements AutoCloseable {
         for (String event : events) {
             new ChainWriter(owner, new CachedSigningKey(made))
                     .append(List.of(new ChainedAuditLog.Pending(
-                            AuditEntry.of(stream, "test." + event), Actor.PROCESS, clock.instant())));
+                            AuditEntry.of(stream, "test." + event), ActingUser.PROCESS, clock.instant())));
         }
     }
 

@@ -19,7 +19,7 @@ import javax.sql.DataSource;
 import org.hito.assurance.proof.UnpackedProof;
 import org.hito.audit.AuditLogVerifier.Verdict;
 import org.hito.audit.commit.CachedSigningKey;
-import org.hito.platform.Actor;
+import org.hito.platform.ActingUser;
 import org.hito.testing.As;
 import org.hito.testing.DemoTest;
 import org.hito.testing.Depth;
@@ -131,7 +131,7 @@ class ThousandChangesIT {
             for (int i = 0; i < 10; i++) {
                 new ChainWriter(owner, key)
                         .append(List.of(new ChainedAuditLog.Pending(
-                                AuditEntry.of(stream, "test.later"), Actor.PROCESS, clock.instant())));
+                                AuditEntry.of(stream, "test.later"), ActingUser.PROCESS, clock.instant())));
                 checkpoints.make();
             }
         }

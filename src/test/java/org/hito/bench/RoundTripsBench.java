@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.identity.People;
 import org.hito.initiative.document.UploadDocument;
-import org.hito.platform.Actor;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.ActingUser;
+import org.hito.platform.CurrentUser;
 import org.hito.testing.DemoTest;
 import org.hito.testing.OwnContext;
 import org.hito.workflow.task.CompleteTask;
@@ -47,7 +47,7 @@ class RoundTripsBench {
     People people;
 
     @Autowired
-    CurrentActor currentActor;
+    CurrentUser currentUser;
 
     @Autowired
     JdbcTemplate jdbc;
@@ -134,8 +134,8 @@ class RoundTripsBench {
     }
 
     private void as(String username, Runnable work) {
-        currentActor.as(
-                Actor.person(people.findByUsername(username).orElseThrow().id()), () -> {
+        currentUser.as(
+                ActingUser.person(people.findByUsername(username).orElseThrow().id()), () -> {
                     work.run();
                     return null;
                 });

@@ -23,8 +23,8 @@ import org.hito.journey.ApiClient;
 import org.hito.journey.ReadablePaths;
 import org.hito.organisation.sheet.OrganisationImport;
 import org.hito.organisation.sheet.OrganisationImporter;
-import org.hito.platform.Actor;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.ActingUser;
+import org.hito.platform.CurrentUser;
 import org.hito.spreadsheet.upload.Upload;
 import org.hito.spreadsheet.upload.UploadedFile;
 import org.hito.testing.As;
@@ -67,7 +67,7 @@ class SoundPagesIT {
     OrganisationImporter files;
 
     @Autowired
-    CurrentActor currentActor;
+    CurrentUser currentUser;
 
     @Autowired
     @Qualifier("requestMappingHandlerMapping")
@@ -401,7 +401,7 @@ class SoundPagesIT {
                         + known + ";Empresa;Leticia;\n")
                 .getBytes(StandardCharsets.UTF_8);
         UUID director = UUID.fromString(id("SELECT id::text FROM person WHERE username = 'director'"));
-        return currentActor.as(Actor.person(director), () -> {
+        return currentUser.as(ActingUser.person(director), () -> {
             OrganisationImport read = files.read(
                     new UploadedFile("Empresas renovadas.csv", file),
                     org.hito.spreadsheet.mapping.Answers.NONE,

@@ -17,9 +17,9 @@ import org.hito.firms.need.PhaseNeeds;
 import org.hito.identity.PeopleRegister;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.KnownFirm;
-import org.hito.platform.Actor;
+import org.hito.platform.ActingUser;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
@@ -68,7 +68,7 @@ class FirmTradeTest {
     PeopleRegister people;
 
     @Autowired
-    CurrentActor actor;
+    CurrentUser currentUser;
 
     private record Firm(UUID id, String name, UUID account) {}
 
@@ -282,7 +282,7 @@ class FirmTradeTest {
         String name = prefix + " " + UUID.randomUUID();
         transaction.executeWithoutResult(status -> register.register(in.initiative(), List.of(KnownFirm.named(name))));
         Firm firm = new Firm(register.resolve(in.initiative(), name).orElseThrow(), name, scene.person("firm", null));
-        return actor.as(Actor.person(scene.person("admin", "ADMINISTRATOR")), () -> {
+        return currentUser.as(ActingUser.person(scene.person("admin", "ADMINISTRATOR")), () -> {
             people.change(firm.account(), new PeopleRegister.Change(null, null, null, null, name));
             return firm;
         });

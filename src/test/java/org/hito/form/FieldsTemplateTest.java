@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.hito.platform.web.AmountWords;
+import org.hito.platform.web.LargeAmountFormatter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -106,7 +106,7 @@ class FieldsTemplateTest {
     void eachLanguageHasItsOwnScales(BigDecimal amount, String spanish, String english) {
         Map.of(TestForms.SPANISH, spanish, Locale.ENGLISH, english).forEach((locale, expected) -> {
             String scales = TestForms.messages().getMessage("form.amount.scales", null, locale);
-            assertThat(AmountWords.of(amount, scales, locale)).isEqualTo(expected);
+            assertThat(LargeAmountFormatter.of(amount, scales, locale)).isEqualTo(expected);
         });
     }
 

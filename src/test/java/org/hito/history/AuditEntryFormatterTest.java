@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 import org.hito.audit.HistoryEntry;
 import org.hito.audit.AuditEntry;
 import org.hito.council.rule.Outcome;
-import org.hito.platform.Actor;
+import org.hito.platform.ActingUser;
 import org.hito.testing.HitoTest;
 import org.hito.testing.MainClasses;
 import org.junit.jupiter.api.AfterEach;
@@ -146,6 +146,6 @@ class AuditEntryFormatterTest {
 
     private static HistoryEntry entry(String event, Map<String, Object> data) {
         return new HistoryEntry(
-                "system", 1, Instant.EPOCH, Actor.Kind.PROCESS, null, event, null, Map.of(), Map.copyOf(data), "");
+                "system", 1, Instant.EPOCH, ActingUser.Kind.PROCESS, null, event, null, Map.of(), Map.copyOf(data), "");
     }
 }

@@ -31,8 +31,8 @@ import org.hito.council.item.ItemTitles;
 import org.hito.form.FormValue;
 import org.hito.history.InitiativeHistory.Filter;
 import org.hito.history.InitiativeHistory.DescribedEntry;
-import org.hito.platform.Actor;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.ActingUser;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.platform.ProblemException;
@@ -114,7 +114,7 @@ class DemonstrationAuditTextIT {
     AuditSearch search;
 
     @Autowired
-    CurrentActor actor;
+    CurrentUser currentUser;
 
     @Autowired
     MockMvc mvc;
@@ -191,7 +191,7 @@ class DemonstrationAuditTextIT {
                 entry.stream(),
                 entry.seq() + 1,
                 entry.at(),
-                Actor.Kind.PROCESS,
+                ActingUser.Kind.PROCESS,
                 null,
                 "audit.value-erased",
                 null,
@@ -261,7 +261,7 @@ class DemonstrationAuditTextIT {
         UUID reader = as.view(person).id();
         Map<String, String> paths = new TreeMap<>();
         Set<String> kinds = new TreeSet<>();
-        actor.as(Actor.person(reader), () -> {
+        currentUser.as(ActingUser.person(reader), () -> {
             read(person).forEach(entry -> things(entry, kinds, paths));
             return paths;
         });
@@ -442,7 +442,7 @@ class DemonstrationAuditTextIT {
                 .collect(Collectors.groupingBy(it -> it.entry().event(), TreeMap::new, Collectors.toList()));
         List<List<DescribedEntry>> all = List.copyOf(events.values());
         int first = language.equals("es") ? 0 : 2;
-        List<String> lost = actor.as(Actor.person(as.view("auditor").id()), () -> IntStream.range(0, all.size())
+        List<String> lost = currentUser.as(ActingUser.person(as.view("auditor").id()), () -> IntStream.range(0, all.size())
                 .filter(at -> at % Depth.of(24, 4) == first)
                 .mapToObj(all::get)
                 .map(it -> Collections.min(it, Comparator.comparing(one -> Sha256.hex(one.sentence())))
@@ -554,14 +554,14 @@ class DemonstrationAuditTextIT {
     }
 
     private List<AuditEntryFormatter.Line> lines(HistoryEntry entry) {
-        return actor.as(auditor(), () -> reading.lines(entry));
+        return currentUser.as(auditor(), () -> reading.lines(entry));
     }
 
     private List<FormValue> form(String task) {
-        return actor.as(auditor(), () -> reading.form(task));
+        return currentUser.as(auditor(), () -> reading.form(task));
     }
 
-    private Actor auditor() {
-        return Actor.person(as.view("auditor").id());
+    private ActingUser auditor() {
+        return ActingUser.person(as.view("auditor").id());
     }
 }

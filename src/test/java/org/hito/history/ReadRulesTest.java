@@ -19,7 +19,7 @@ import org.hito.audit.record.RecordTypes;
 import org.hito.council.round.RestrictedDocuments;
 import org.hito.history.HistoryRedactor.Visibility;
 import org.hito.initiative.InitiativeAccess.Sight;
-import org.hito.platform.Actor;
+import org.hito.platform.ActingUser;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -137,7 +137,7 @@ class ReadRulesTest {
                 "initiative:1",
                 7,
                 Instant.EPOCH,
-                Actor.Kind.values()[0],
+                ActingUser.Kind.values()[0],
                 UUID.randomUUID(),
                 event,
                 null,

@@ -24,7 +24,7 @@ import org.hito.identity.FirstAdministrator.Claim;
 import org.hito.platform.MovableClock;
 import org.hito.platform.NotFound;
 import org.hito.platform.ProblemException;
-import org.hito.platform.TooMany;
+import org.hito.platform.TooManyRequests;
 import org.hito.platform.startup.StartupRefused;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.BeforeEach;
@@ -170,7 +170,7 @@ class FirstAdministratorIT {
         for (int i = 0; i < 5; i++) {
             assertThatExceptionOfType(InvalidAccountData.class).isThrownBy(() -> first.make(wrong, "10.1.0.3"));
         }
-        assertThatExceptionOfType(TooMany.class).isThrownBy(() -> first.make(wrong, "10.1.0.3"));
+        assertThatExceptionOfType(TooManyRequests.class).isThrownBy(() -> first.make(wrong, "10.1.0.3"));
     }
 
     @Test

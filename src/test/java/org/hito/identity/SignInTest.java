@@ -17,7 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import org.hito.platform.MovableClock;
-import org.hito.platform.TooMany;
+import org.hito.platform.TooManyRequests;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -86,7 +86,7 @@ class SignInTest {
     void afterFiveFailuresEvenTheRightPasswordWaits() {
         people.withPassword("throttled", PASSWORD);
         fail("throttled", "10.0.1.1", 5);
-        assertThatExceptionOfType(TooMany.class)
+        assertThatExceptionOfType(TooManyRequests.class)
                 .isThrownBy(() -> signIn.byPassword("throttled", PASSWORD, "10.0.1.1"))
                 .satisfies(it -> assertThat(it.retryAfter()).isBetween(1L, 30L));
 
@@ -124,7 +124,7 @@ class SignInTest {
         clock.moveTo(clock.instant());
         IntStream.range(0, 60).forEach(i -> assertThat(signIn.byPassword("name" + i, "123", "10.0.4.1"))
                 .isEmpty());
-        assertThatExceptionOfType(TooMany.class).isThrownBy(() -> signIn.byPassword("name61", "123", "10.0.4.1"));
+        assertThatExceptionOfType(TooManyRequests.class).isThrownBy(() -> signIn.byPassword("name61", "123", "10.0.4.1"));
     }
 
     @Test
@@ -137,7 +137,7 @@ class SignInTest {
                         try {
                             signIn.byPassword("raced", "no es esta", "10.0.5.1");
                             return true;
-                        } catch (TooMany tooMany) {
+                        } catch (TooManyRequests tooManyRequests) {
                             return false;
                         }
                     })
@@ -190,8 +190,8 @@ class SignInTest {
     private long waitOf(String name, String address) {
         try {
             signIn.byPassword(name, "no es esta", address);
-        } catch (TooMany tooMany) {
-            return tooMany.retryAfter();
+        } catch (TooManyRequests tooManyRequests) {
+            return tooManyRequests.retryAfter();
         }
         throw new AssertionError("Not throttled");
     }

@@ -23,7 +23,7 @@ import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.MovableClock;
-import org.hito.platform.past.Past;
+import org.hito.platform.past.AsOfReader;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.BeforeEach;
@@ -59,7 +59,7 @@ class AsOfPageTest {
     As as;
 
     @Autowired
-    Past past;
+    AsOfReader asOfReader;
 
     @Autowired
     Checkpoints checkpoints;
@@ -93,7 +93,7 @@ class AsOfPageTest {
                         "/initiatives/" + stage.initiative() + "/history/verification",
                         before.toString()))
                 .contains("El historial está íntegro");
-        past.read(calendar.endOf(before), () -> {
+        asOfReader.read(calendar.endOf(before), () -> {
             assertThat(verifier.verify(history).whole()).isTrue();
             checkpoints.naming(history);
         });

@@ -26,8 +26,8 @@ import org.hito.initiative.Initiatives;
 import org.hito.initiative.Registration;
 import org.hito.initiative.document.UploadDocument;
 import org.hito.journey.Installation.Result;
-import org.hito.platform.Actor;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.ActingUser;
+import org.hito.platform.CurrentUser;
 import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -176,7 +176,7 @@ class BackupRoundsIT {
     }
 
     private <T> T asDirector(ConfigurableApplicationContext application, Supplier<T> work) {
-        return application.getBean(CurrentActor.class).as(Actor.person(director), work);
+        return application.getBean(CurrentUser.class).as(ActingUser.person(director), work);
     }
 
     private static ConfigurableApplicationContext start(Installation installation) {

@@ -18,7 +18,7 @@ import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.DemoTest;
@@ -50,7 +50,7 @@ class BeforeItBeganIT {
     CommunityCalendar calendar;
 
     @Autowired
-    Moments moments;
+    DateFormatter dateFormatter;
 
     @Autowired
     MockMvc mvc;
@@ -232,7 +232,7 @@ class BeforeItBeganIT {
                 "SELECT initiative FROM contribution GROUP BY initiative ORDER BY count(*) DESC, initiative LIMIT 1",
                 UUID.class);
         LocalDate day = calendar.today().minusDays(3);
-        String told = "Así estaba el " + moments.day(calendar.endOf(day));
+        String told = "Así estaba el " + dateFormatter.day(calendar.endOf(day));
         Deque<String> ahead = new ArrayDeque<>(List.of("/initiatives/" + initiative + "?at=" + day));
         Map<String, String> seen = new TreeMap<>();
         List<String> silent = new ArrayList<>();

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import org.hito.platform.Actor;
+import org.hito.platform.ActingUser;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.PageLimit;
 import org.hito.workflow.deadline.Deadline;
 import org.hito.workflow.deadline.Deadlines;
@@ -110,17 +110,17 @@ class DeadlinesTest extends ProjectJourney {
     /** The demonstration has no open deliverable in a running project, so this test opens all of them and rolls back. */
     @Test
     void onlyDeliverablesOfProjectsInExecutionAreDue(
-            @Autowired Deadlines deadlines, @Autowired CurrentActor actor, @Autowired TransactionTemplate transaction) {
+            @Autowired Deadlines deadlines, @Autowired CurrentUser currentUser, @Autowired TransactionTemplate transaction) {
         List<LocalDate> day = List.of(days.today().plusYears(100));
-        Actor auditor = Actor.person(as.view("auditor").id());
-        Actor member = Actor.person(as.view("council1").id());
+        ActingUser auditor = ActingUser.person(as.view("auditor").id());
+        ActingUser member = ActingUser.person(as.view("council1").id());
         transaction.executeWithoutResult(status -> {
             status.setRollbackOnly();
             jdbc.update("UPDATE project_deliverable SET status = 'IN_PROGRESS', due_on = ?", day.get(0));
             List<String> running = jdbc.queryForList(
                     "SELECT '/projects/' || id FROM project WHERE gate = 'G3' AND status = 'ACTIVE'", String.class);
-            List<Deadline> forAuditor = actor.as(auditor, () -> deadlines.within(day, day, PageLimit.MAX));
-            List<Deadline> forMember = actor.as(member, () -> deadlines.within(day, day, PageLimit.MAX));
+            List<Deadline> forAuditor = currentUser.as(auditor, () -> deadlines.within(day, day, PageLimit.MAX));
+            List<Deadline> forMember = currentUser.as(member, () -> deadlines.within(day, day, PageLimit.MAX));
 
             assertThat(forAuditor).isNotEmpty().extracting(Deadline::path).isSubsetOf(running);
             assertThat(forMember).hasSizeLessThan(forAuditor.size());

@@ -8,8 +8,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.platform.Actor;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.ActingUser;
+import org.hito.platform.CurrentUser;
 import org.hito.project.gate.PassOnGates;
 import org.hito.project.proposal.NoticeOfProposal;
 import org.hito.project.register.Project;
@@ -43,7 +43,7 @@ class GatesByTwoTest extends ProjectJourney {
     Awaited awaited;
 
     @Autowired
-    CurrentActor currentActor;
+    CurrentUser currentUser;
 
     @Autowired
     Projects projects;
@@ -108,8 +108,8 @@ class GatesByTwoTest extends ProjectJourney {
                 .containsExactly("CHAIR");
         assertThat(tasks("director", project)).hasSize(1);
         String name = project(project).path("name").asString();
-        assertThat(currentActor.as(
-                        Actor.person(as.view("chair").id()),
+        assertThat(currentUser.as(
+                        ActingUser.person(as.view("chair").id()),
                         () -> follows.after(gate.path("id").asString()).said()))
                 .as("of which project, and who goes on with it")
                 .contains(name, as.view("director").displayName());
@@ -127,7 +127,7 @@ class GatesByTwoTest extends ProjectJourney {
     }
 
     private String toldOf(Project project) {
-        return currentActor.as(Actor.person(as.view("director").id()), () -> notice.of(project));
+        return currentUser.as(ActingUser.person(as.view("director").id()), () -> notice.of(project));
     }
 
     @Test
@@ -217,7 +217,7 @@ class GatesByTwoTest extends ProjectJourney {
         String project = propose(Map.of());
 
         assertThat(tasks("chair", project)).hasSize(1);
-        List<AwaitedAct> told = currentActor.as(Actor.person(as.view("admin").id()), awaited::mine);
+        List<AwaitedAct> told = currentUser.as(ActingUser.person(as.view("admin").id()), awaited::mine);
         assertThat(told)
                 .contains(new AwaitedAct("project.gate-decider.UNKNOWN", Map.of("person", "nadie"), "/community"));
     }

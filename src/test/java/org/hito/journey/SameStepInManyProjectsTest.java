@@ -5,8 +5,8 @@ import static org.hito.journey.Player.EVERYBODY;
 
 import java.util.List;
 import java.util.Map;
-import org.hito.platform.Actor;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.ActingUser;
+import org.hito.platform.CurrentUser;
 import org.hito.workflow.task.WhatFollows;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -22,7 +22,7 @@ class SameStepInManyProjectsTest extends ProjectJourney {
     WhatFollows follows;
 
     @Autowired
-    CurrentActor currentActor;
+    CurrentUser currentUser;
 
     @Test
     void noTwoTasksOfAPersonReadTheSame() {
@@ -61,8 +61,8 @@ class SameStepInManyProjectsTest extends ProjectJourney {
     }
 
     private WhatFollows.Following after(JsonNode task) {
-        return currentActor.as(
-                Actor.person(as.view("director").id()),
+        return currentUser.as(
+                ActingUser.person(as.view("director").id()),
                 () -> follows.after(task.path("id").asString()));
     }
 

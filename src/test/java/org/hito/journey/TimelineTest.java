@@ -20,7 +20,7 @@ import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.dhatim.fastexcel.reader.Row;
 import org.hito.platform.MovableClock;
 import org.hito.platform.WorkingDays;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.hito.testing.PdfUa;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -34,7 +34,7 @@ class TimelineTest extends ProjectJourney {
     WorkingDays days;
 
     @Autowired
-    Moments moments;
+    DateFormatter dateFormatter;
 
     @Autowired
     MovableClock clock;
@@ -282,7 +282,7 @@ class TimelineTest extends ProjectJourney {
     }
 
     private String day(JsonNode waits, String field) {
-        return moments.day(OffsetDateTime.parse(waits.path(field).asString()).toInstant());
+        return dateFormatter.day(OffsetDateTime.parse(waits.path(field).asString()).toInstant());
     }
 
     private List<String> expected(String reference) {

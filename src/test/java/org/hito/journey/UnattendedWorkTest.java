@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.hito.platform.Actor;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.ActingUser;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.MovableClock;
 import org.hito.workflow.task.Awaited;
 import org.junit.jupiter.api.Test;
@@ -20,7 +20,7 @@ class UnattendedWorkTest extends ProjectJourney {
     Awaited awaited;
 
     @Autowired
-    CurrentActor currentActor;
+    CurrentUser currentUser;
 
     @Autowired
     MovableClock clock;
@@ -58,7 +58,7 @@ class UnattendedWorkTest extends ProjectJourney {
     }
 
     private List<String> paths(String person) {
-        return currentActor.as(Actor.person(as.view(person).id()), awaited::mine).stream()
+        return currentUser.as(ActingUser.person(as.view(person).id()), awaited::mine).stream()
                 .map(it -> it.path())
                 .toList();
     }

@@ -26,7 +26,7 @@ class ColourTest {
         Colour dark = chosen.onDark();
         assertThat(dark.contrast(DARK_PAGE)).isGreaterThan(AA);
         assertThat(dark.contrast(dark.softOnDark())).isGreaterThan(AA);
-        assertThat(dark.contrast(dark.letters())).isGreaterThan(AA);
+        assertThat(dark.contrast(dark.textColour())).isGreaterThan(AA);
         assertThat(chosen.deep().contrast(Colour.WHITE)).isGreaterThan(AA);
     }
 }

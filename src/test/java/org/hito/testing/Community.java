@@ -21,8 +21,8 @@ import org.hito.council.rule.Vote;
 import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.ParticipantRegister;
-import org.hito.platform.Actor;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.ActingUser;
+import org.hito.platform.CurrentUser;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.test.context.TestComponent;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -35,7 +35,7 @@ public class Community {
     private static final LocalDate LONG_AGO = LocalDate.of(2020, 1, 1);
 
     private final JdbcClient jdbc;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final TransactionTemplate transaction;
     private final ParticipantRegister register;
     private final AuditLog auditLog;
@@ -44,14 +44,14 @@ public class Community {
 
     Community(
             JdbcClient jdbc,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             TransactionTemplate transaction,
             ParticipantRegister register,
             AuditLog auditLog,
             Clock clock,
             CouncilCommands councils) {
         this.jdbc = jdbc;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.transaction = transaction;
         this.register = register;
         this.auditLog = auditLog;
@@ -133,7 +133,7 @@ public class Community {
     }
 
     public <T> T as(UUID person, Supplier<T> work) {
-        return currentActor.as(Actor.person(person), work);
+        return currentUser.as(ActingUser.person(person), work);
     }
 
     public void run(UUID person, Runnable work) {

@@ -35,7 +35,7 @@ import org.hito.council.round.RuleOnRecusal;
 import org.hito.council.round.RecusalRequest;
 import org.hito.council.round.RecusalRulingRequest;
 import org.hito.council.rule.CouncilRule;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.test.context.TestComponent;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -47,7 +47,7 @@ public class CouncilCommands {
     private final Commands commands;
     private final Bodies bodies;
     private final RoundList rounds;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final JdbcClient jdbc;
     private final ConditionList conditions;
 
@@ -55,13 +55,13 @@ public class CouncilCommands {
             Commands commands,
             Bodies bodies,
             RoundList rounds,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             JdbcClient jdbc,
             ConditionList conditions) {
         this.commands = commands;
         this.bodies = bodies;
         this.rounds = rounds;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.jdbc = jdbc;
         this.conditions = conditions;
     }
@@ -135,7 +135,7 @@ public class CouncilCommands {
         return rounds.get(round).roll().stream()
                 .filter(it -> it.seat().equals(seat))
                 .flatMap(it -> it.claims().stream())
-                .filter(it -> it.open() && it.claimedBy().equals(currentActor.person()))
+                .filter(it -> it.open() && it.claimedBy().equals(currentUser.person()))
                 .findFirst()
                 .orElseThrow()
                 .id();

@@ -6,11 +6,11 @@ import java.util.List;
 import org.hito.audit.JoinInstance;
 import org.hito.audit.RestoredAuditLog;
 import org.hito.identity.AdministratorReset;
-import org.hito.platform.backup.BackupContents;
-import org.hito.platform.backup.BackupPlace;
+import org.hito.platform.backup.BackupManifest;
+import org.hito.platform.backup.BackupFolder;
 import org.hito.platform.backup.TakeBackup;
-import org.hito.platform.database.DatabaseOfSettings;
-import org.hito.platform.startup.OwnZone;
+import org.hito.platform.database.ConfiguredDatabase;
+import org.hito.platform.startup.UtcZoneInitializer;
 import org.hito.platform.startup.UnknownSettingsCheck;
 import org.hito.platform.web.PublicUrl;
 import org.springframework.boot.SpringApplication;
@@ -33,7 +33,7 @@ public final class BackupCommands {
     public static BackupCommands with(List<String> arguments) {
         SpringApplication application = new SpringApplication(Settings.class);
         application.setWebApplicationType(WebApplicationType.NONE);
-        application.setInitializers(List.of(new OwnZone(), new UnknownSettingsCheck()));
+        application.setInitializers(List.of(new UtcZoneInitializer(), new UnknownSettingsCheck()));
         application.setRegisterShutdownHook(false);
         try (var context = application.run(arguments.toArray(String[]::new))) {
             return new BackupCommands(context.getEnvironment());
@@ -41,10 +41,10 @@ public final class BackupCommands {
     }
 
     public String backup(Path folder) {
-        Path file = new BackupPlace(folder).now();
-        Path data = DatabaseOfSettings.data(settings);
-        try (DatabaseOfSettings database = DatabaseOfSettings.open(settings)) {
-            BackupContents contents = new TakeBackup(database.owned(), data).to(file);
+        Path file = new BackupFolder(folder).now();
+        Path data = ConfiguredDatabase.data(settings);
+        try (ConfiguredDatabase database = ConfiguredDatabase.open(settings)) {
+            BackupManifest contents = new TakeBackup(database.owned(), data).to(file);
             return contents.checkpoint() == 0
                     ? "%s holds the database as of %s: %d rows, %d KB. It has no checkpoints, because %s has none and the database has recorded none."
                             .formatted(file, contents.at(), contents.rows(), kilobytes(file), data)
@@ -72,18 +72,18 @@ public final class BackupCommands {
 
     /** For a database that another tool has restored or copied. */
     public String holdMessages() {
-        try (DatabaseOfSettings database = DatabaseOfSettings.open(settings);
+        try (ConfiguredDatabase database = ConfiguredDatabase.open(settings);
                 HikariDataSource source = RestoreBackup.source(database.owned())) {
-            new RestoredAuditLog(DatabaseOfSettings.data(settings), source, null)
+            new RestoredAuditLog(ConfiguredDatabase.data(settings), source, null)
                     .holdMessages(System.getProperty("user.name", ""));
             return RestoreBackup.HELD + " If Hito is running on this database, restart it.";
         }
     }
 
     public String resetAdministrator(String username) {
-        try (DatabaseOfSettings database = DatabaseOfSettings.open(settings);
+        try (ConfiguredDatabase database = ConfiguredDatabase.open(settings);
                 HikariDataSource source = RestoreBackup.source(database.owned())) {
-            AdministratorReset.Reset reset = new AdministratorReset(DatabaseOfSettings.data(settings), source)
+            AdministratorReset.Reset reset = new AdministratorReset(ConfiguredDatabase.data(settings), source)
                     .reset(username, System.getProperty("user.name", ""));
             String link = new PublicUrl(settings.getProperty(PublicUrl.SETTING, PublicUrl.DEFAULT)).of(reset.path());
             return "Open this link within %d minutes to choose a new password. It works once.%n%s%nPasskeys removed: %d. Administrators and auditors will see this reset."
@@ -93,8 +93,8 @@ public final class BackupCommands {
 
     /** For a second instance on the same database: when it is new, and after another one has restored a backup. */
     public String join() {
-        Path data = DatabaseOfSettings.data(settings);
-        try (DatabaseOfSettings database = DatabaseOfSettings.open(settings);
+        Path data = ConfiguredDatabase.data(settings);
+        try (ConfiguredDatabase database = ConfiguredDatabase.open(settings);
                 HikariDataSource source = RestoreBackup.source(database.owned())) {
             return new JoinInstance(data, source)
                     .join(System.getProperty("user.name", ""))

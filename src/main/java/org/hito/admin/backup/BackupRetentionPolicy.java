@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.hito.platform.backup.BackupPlace.Kept;
+import org.hito.platform.backup.BackupFolder.StoredBackup;
 
 /** The retention policy for backups: the last backup of each of seven days, five weeks and twelve months is retained. */
 record BackupRetentionPolicy(ZoneId zone) {
@@ -18,12 +18,12 @@ record BackupRetentionPolicy(ZoneId zone) {
     private static final int MONTHS = 12;
 
     /** @param all newest first */
-    List<Kept> superfluous(List<Kept> all) {
+    List<StoredBackup> superfluous(List<StoredBackup> all) {
         Set<Object> days = new HashSet<>();
         Set<Object> weeks = new HashSet<>();
         Set<Object> months = new HashSet<>();
-        List<Kept> gone = new ArrayList<>();
-        for (Kept one : all) {
+        List<StoredBackup> gone = new ArrayList<>();
+        for (StoredBackup one : all) {
             LocalDate day = one.at().atZone(zone).toLocalDate();
             String week = day.get(IsoFields.WEEK_BASED_YEAR) + " " + day.get(IsoFields.WEEK_OF_WEEK_BASED_YEAR);
             boolean kept = days.size() < DAYS && days.add(day);

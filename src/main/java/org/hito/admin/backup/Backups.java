@@ -13,11 +13,11 @@ import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.NotAllowed;
-import org.hito.platform.backup.BackupPlace;
-import org.hito.platform.backup.BackupPlace.Kept;
+import org.hito.platform.backup.BackupFolder;
+import org.hito.platform.backup.BackupFolder.StoredBackup;
 import org.hito.platform.backup.OwnedDatabase;
 import org.hito.platform.backup.TakeBackup;
-import org.hito.platform.database.DatabaseOfSettings;
+import org.hito.platform.database.ConfiguredDatabase;
 import org.hito.platform.scheduling.OnTheHour;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -37,7 +37,7 @@ public class Backups {
     private final LocalTime time;
     private final boolean selfContained;
     private final ConfigurableEnvironment settings;
-    private final BackupPlace place;
+    private final BackupFolder place;
     private final OwnedDatabase database;
     private final Checkpoints checkpoints;
     private final People people;
@@ -50,7 +50,7 @@ public class Backups {
             @Value("${hito.backup.at:02:00}") String time,
             @Value("${hito.backup.self-contained:false}") boolean selfContained,
             ConfigurableEnvironment settings,
-            BackupPlace place,
+            BackupFolder place,
             OwnedDatabase database,
             Checkpoints checkpoints,
             People people,
@@ -96,7 +96,7 @@ public class Backups {
 
     BackupStatus currentStatus() {
         var all = place.all();
-        Kept last = all.isEmpty() ? null : all.get(0);
+        StoredBackup last = all.isEmpty() ? null : all.get(0);
         boolean late = wanted
                 && (failure != null
                         || last != null && last.at().isBefore(clock.instant().minus(LATE)));
@@ -119,14 +119,14 @@ public class Backups {
         try {
             checkpoints.make();
             Path file = place.at(clock.instant());
-            TakeBackup backup = new TakeBackup(database, DatabaseOfSettings.data(settings));
+            TakeBackup backup = new TakeBackup(database, ConfiguredDatabase.data(settings));
             if (selfContained) {
                 backup.to(file);
             } else {
                 backup.sharingEvidence(file);
             }
             Outcome check = new CheckBackup(settings).of(file);
-            for (Kept old : new BackupRetentionPolicy(calendar.zone()).superfluous(place.all())) {
+            for (StoredBackup old : new BackupRetentionPolicy(calendar.zone()).superfluous(place.all())) {
                 Files.delete(old.file());
             }
             place.deleteUnusedEvidence();

@@ -7,11 +7,11 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.hito.audit.Difference;
 import org.hito.audit.RestoredAuditLog;
 import org.hito.platform.Sha256;
-import org.hito.platform.backup.BackupContents;
+import org.hito.platform.backup.BackupManifest;
 import org.hito.platform.backup.BackupFile;
 import org.hito.platform.backup.LoadBackup;
-import org.hito.platform.database.DatabaseOfSettings;
-import org.hito.platform.database.PassingDatabase;
+import org.hito.platform.database.ConfiguredDatabase;
+import org.hito.platform.database.TemporaryDatabase;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /** Restores a backup into a temporary server in the data folder, and verifies its audit log, records and evidence files. */
@@ -27,10 +27,10 @@ final class CheckBackup {
 
     Outcome of(Path path) {
         try (BackupFile file = BackupFile.open(path)) {
-            BackupContents contents = file.contents();
+            BackupManifest contents = file.contents();
             AtomicReference<Verification> result = new AtomicReference<>();
-            PassingDatabase.below(DatabaseOfSettings.data(settings), (database, folder) -> {
-                file.enoughRoomForTrial(folder);
+            TemporaryDatabase.runIn(ConfiguredDatabase.data(settings), (database, folder) -> {
+                file.requireDiskSpaceForTrial(folder);
                 Verification verification = new Verification(new LoadBackup(database).onTrial(file));
                 file.unpackCheckpoints(folder);
                 try (HikariDataSource source = RestoreBackup.source(database)) {

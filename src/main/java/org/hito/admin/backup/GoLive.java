@@ -8,7 +8,7 @@ import org.hito.command.None;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.springframework.http.HttpStatus;
 
 /** Confirms that a restored copy is now the live installation, which lets it send its waiting and future messages. */
@@ -33,7 +33,7 @@ public class GoLive implements ButtonCommand<None, None> {
     @Override
     public Permission permission(None none) {
         return people.permission(Role.ADMINISTRATOR)
-                .unless(!hold.isActive(), () -> StateMoved.slip("problem.already-live"));
+                .unless(!hold.isActive(), () -> StateConflict.harmless("problem.already-live"));
     }
 
     @Override

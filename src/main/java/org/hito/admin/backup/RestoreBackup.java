@@ -7,11 +7,11 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import org.hito.audit.RestoredAuditLog;
 import org.hito.audit.RestoredAuditLog.Lost;
-import org.hito.platform.backup.BackupContents;
+import org.hito.platform.backup.BackupManifest;
 import org.hito.platform.backup.BackupFile;
 import org.hito.platform.backup.LoadBackup;
 import org.hito.platform.backup.OwnedDatabase;
-import org.hito.platform.database.DatabaseOfSettings;
+import org.hito.platform.database.ConfiguredDatabase;
 import org.hito.platform.database.ReplaceDatabase;
 import org.hito.platform.startup.DemoByDefault;
 import org.jspecify.annotations.Nullable;
@@ -43,12 +43,12 @@ final class RestoreBackup {
         AtomicReference<Outcome> result = new AtomicReference<>();
         try (BackupFile file = BackupFile.open(path)) {
             Path former = new ReplaceDatabase(settings, replace).with((database, folder) -> {
-                if (!DemoByDefault.namesDatabase(settings)) {
-                    file.enoughRoom(folder);
+                if (!DemoByDefault.hasExternalDatabase(settings)) {
+                    file.requireDiskSpace(folder);
                 }
                 Verification verification = new Verification(new LoadBackup(database).from(file));
                 file.unpackCheckpoints(folder);
-                file.unpackErasures(DatabaseOfSettings.data(settings));
+                file.unpackErasures(ConfiguredDatabase.data(settings));
                 result.set(verifyAndRecord(file.contents(), verification, database, folder));
             });
             Outcome outcome = Objects.requireNonNull(result.get());
@@ -62,9 +62,9 @@ final class RestoreBackup {
     }
 
     private Outcome verifyAndRecord(
-            BackupContents contents, Verification verification, OwnedDatabase database, Path folder) {
+            BackupManifest contents, Verification verification, OwnedDatabase database, Path folder) {
         try (HikariDataSource source = source(database)) {
-            RestoredAuditLog auditLog = new RestoredAuditLog(folder, source, DatabaseOfSettings.data(settings));
+            RestoredAuditLog auditLog = new RestoredAuditLog(folder, source, ConfiguredDatabase.data(settings));
             verification.auditLog(auditLog.broken());
             verification.records(source, folder, settings, difference -> false);
             Lost lost = auditLog.tell(contents.at(), contents.checkpoint(), System.getProperty("user.name", ""), live);

@@ -19,7 +19,7 @@ import org.hito.identity.PersonRules;
 import org.hito.identity.Role;
 import org.hito.identity.SeatsToFill;
 import org.hito.identity.invitation.InvitationRules;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 import org.hito.spreadsheet.mapping.ImportField;
 import org.hito.spreadsheet.mapping.ImportWarning;
 import org.hito.spreadsheet.mapping.MappedSheet;
@@ -59,7 +59,7 @@ class ListCheck {
         Set<String> here = invitations.usedAddresses(seen.keySet());
         Set<String> names = invitations.accountNames();
         Predicate<ListedPerson> known = it -> it.email().isEmpty()
-                ? names.contains(PlainName.of(it.displayName()))
+                ? names.contains(NameNormaliser.of(it.displayName()))
                 : here.contains(it.email().toLowerCase(Locale.ROOT));
         ListSeats seats =
                 new ListSeats(sheet.has(PersonField.SEAT.name()) ? invitations.vacantSeats() : List.of(), texts);

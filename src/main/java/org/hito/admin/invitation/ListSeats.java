@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.identity.PersonRules;
 import org.hito.identity.SeatsToFill;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 
@@ -24,7 +24,7 @@ final class ListSeats {
 
     /** @param typed a seat's institution or position, with the council's name before it if several councils have such a seat */
     SeatsToFill.@Nullable VacantSeat take(String typed, PersonRules.Check check) {
-        String wanted = PlainName.of(typed);
+        String wanted = NameNormaliser.of(typed);
         List<SeatsToFill.VacantSeat> matches =
                 vacant.stream().filter(it -> names(it).anyMatch(wanted::equals)).toList();
         if (matches.isEmpty()) {
@@ -48,6 +48,6 @@ final class ListSeats {
                         Stream.of("es", "en")
                                 .map(it -> texts.getMessage(seat.position(), null, Locale.forLanguageTag(it))))
                 .flatMap(it -> Stream.of(it, seat.body() + " " + it))
-                .map(PlainName::of);
+                .map(NameNormaliser::of);
     }
 }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 import org.hito.spreadsheet.mapping.MappedSheet;
 import org.hito.spreadsheet.table.Cell;
 import org.hito.spreadsheet.table.CellError;
@@ -30,7 +30,7 @@ record PersonRow(MappedSheet sheet, Sheet.Line line) {
             return withMissingWords(full, surnames);
         }
         // An address book may show "Quiroga, Inés" or "Dr. Inés Quiroga" as the full name.
-        return full.length() > parts.length() && PlainName.of(full).startsWith(PlainName.of(given)) ? full : parts;
+        return full.length() > parts.length() && NameNormaliser.of(full).startsWith(NameNormaliser.of(given)) ? full : parts;
     }
 
     /** The entries of all address columns from the left. Those without an at sign, such as Exchange's internal ones, come last. */
@@ -64,8 +64,8 @@ record PersonRow(MappedSheet sheet, Sheet.Line line) {
 
     /** Whether a name consists of these words and others. */
     static boolean includes(String name, String words) {
-        String whole = " " + PlainName.of(name) + " ";
-        String part = " " + PlainName.of(words) + " ";
+        String whole = " " + NameNormaliser.of(name) + " ";
+        String part = " " + NameNormaliser.of(words) + " ";
         return whole.length() > part.length() && whole.contains(part);
     }
 
@@ -78,7 +78,7 @@ record PersonRow(MappedSheet sheet, Sheet.Line line) {
     }
 
     private static List<String> words(String text) {
-        return List.of(PlainName.of(text).split(" "));
+        return List.of(NameNormaliser.of(text).split(" "));
     }
 
     private String joined(PersonField... fields) {

@@ -16,7 +16,7 @@ import org.hito.identity.Role;
 import org.hito.identity.invitation.PersonInvitations;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.spreadsheet.upload.ImportProgress;
 import org.hito.spreadsheet.upload.Upload;
 import org.hito.spreadsheet.upload.UploadStore;
@@ -89,7 +89,7 @@ public class SendInvitationList
         }
         List<PeopleList.ListedPerson> ready = lists.read(upload).ready();
         if (ready.isEmpty()) {
-            throw StateMoved.slip("problem.people-list-nobody");
+            throw StateConflict.harmless("problem.people-list-nobody");
         }
         try (ImportProgress.Task task = progress.track(upload.fileName())) {
             task.expect(ready.size());

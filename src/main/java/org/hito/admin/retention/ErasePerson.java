@@ -15,7 +15,7 @@ import org.hito.identity.SeatsOfPerson;
 import org.hito.identity.erasure.Erasure;
 import org.hito.identity.erasure.ErasureReason;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.http.HttpStatus;
@@ -65,10 +65,10 @@ public class ErasePerson implements InputCommand<PersonView, ErasePerson.Reason,
     @Override
     public Permission precondition(PersonView person) {
         return person.human()
-                .unless(people.current().id().equals(person.id()), () -> new StateMoved("problem.erasure-of-oneself"))
+                .unless(people.current().id().equals(person.id()), () -> new StateConflict("problem.erasure-of-oneself"))
                 .unless(
                         seats.stream().anyMatch(it -> !it.seatsOf(person.id()).isEmpty()),
-                        () -> new StateMoved("problem.erasure-in-office"));
+                        () -> new StateConflict("problem.erasure-in-office"));
     }
 
     @Override

@@ -12,7 +12,7 @@ import org.hito.identity.Role;
 import org.hito.identity.provider.RoleRuleProblems;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.startup.UnknownSettings;
-import org.hito.platform.web.Phrases;
+import org.hito.platform.web.MessageFormatter;
 import org.hito.workflow.engine.RegionProblems;
 import org.hito.workflow.task.AwaitedAct;
 import org.hito.workflow.task.AwaitedActs;
@@ -34,7 +34,7 @@ public class SetupWarnings implements AwaitedActs {
     private final CheckpointCopies copies;
     private final RoleRuleProblems rules;
     private final People people;
-    private final Phrases phrases;
+    private final MessageFormatter messageFormatter;
     private final MessageSource messages;
     private final RegionProblems models;
     private final MessageHold hold;
@@ -45,7 +45,7 @@ public class SetupWarnings implements AwaitedActs {
             CheckpointCopies copies,
             RoleRuleProblems rules,
             People people,
-            Phrases phrases,
+            MessageFormatter messageFormatter,
             MessageSource messages,
             RegionProblems models,
             MessageHold hold) {
@@ -54,7 +54,7 @@ public class SetupWarnings implements AwaitedActs {
         this.copies = copies;
         this.rules = rules;
         this.people = people;
-        this.phrases = phrases;
+        this.messageFormatter = messageFormatter;
         this.messages = messages;
         this.models = models;
         this.hold = hold;
@@ -75,7 +75,7 @@ public class SetupWarnings implements AwaitedActs {
         }
         return current().stream()
                 .map(it -> new SetupWarning(
-                        it.kind(), phrases.say(it.key(), it.args()), phrases.say(it.key() + ".fix", it.args())))
+                        it.kind(), messageFormatter.format(it.key(), it.args()), messageFormatter.format(it.key() + ".fix", it.args())))
                 .toList();
     }
 

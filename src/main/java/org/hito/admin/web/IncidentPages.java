@@ -3,7 +3,7 @@ package org.hito.admin.web;
 import java.util.List;
 import java.util.Locale;
 import org.hito.admin.Incidents;
-import org.hito.platform.database.DiskRoom;
+import org.hito.platform.database.DiskSpace;
 import org.hito.workflow.assignment.Assignees;
 import org.hito.workflow.external.ExternalTasks;
 import org.springframework.stereotype.Controller;
@@ -19,11 +19,11 @@ class IncidentPages {
     private static final String PAGE = "redirect:/incidents";
 
     private final Incidents incidents;
-    private final DiskRoom room;
+    private final DiskSpace room;
     private final ExternalTasks externalTasks;
     private final Assignees assignees;
 
-    IncidentPages(Incidents incidents, DiskRoom room, ExternalTasks externalTasks, Assignees assignees) {
+    IncidentPages(Incidents incidents, DiskSpace room, ExternalTasks externalTasks, Assignees assignees) {
         this.room = room;
         this.externalTasks = externalTasks;
         this.incidents = incidents;

@@ -14,7 +14,7 @@ import org.hito.annulment.KeptRecord;
 import org.hito.audit.AuditEntry;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -33,7 +33,7 @@ public class ImportAnnulment implements Annullable<ImportBatch> {
     private final UnchangedRecords unchanged;
     private final AnyRecords records;
     private final Annulments annulments;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
     private final MessageSource texts;
 
     ImportAnnulment(
@@ -44,7 +44,7 @@ public class ImportAnnulment implements Annullable<ImportBatch> {
             UnchangedRecords unchanged,
             AnyRecords records,
             Annulments annulments,
-            Moments moments,
+            DateFormatter dateFormatter,
             MessageSource texts) {
         this.batches = batches;
         this.kinds = kinds;
@@ -53,7 +53,7 @@ public class ImportAnnulment implements Annullable<ImportBatch> {
         this.unchanged = unchanged;
         this.records = records;
         this.annulments = annulments;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
         this.texts = texts;
     }
 
@@ -78,7 +78,7 @@ public class ImportAnnulment implements Annullable<ImportBatch> {
 
     @Override
     public String title(ImportBatch batch) {
-        return Stream.of(text("import.kind." + batch.kind()), batch.fileName(), moments.day(batch.at()))
+        return Stream.of(text("import.kind." + batch.kind()), batch.fileName(), dateFormatter.day(batch.at()))
                 .filter(it -> !it.isEmpty())
                 .collect(Collectors.joining(" · "));
     }

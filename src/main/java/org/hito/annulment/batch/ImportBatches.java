@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.hito.annulment.Annulments;
 import org.hito.audit.AuditLog;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Rows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -39,13 +39,13 @@ public class ImportBatches {
 
     private final JdbcClient jdbc;
     private final AuditLog auditLog;
-    private final CurrentActor actor;
+    private final CurrentUser currentUser;
     private final Clock clock;
 
-    ImportBatches(JdbcClient jdbc, AuditLog auditLog, CurrentActor actor, Clock clock) {
+    ImportBatches(JdbcClient jdbc, AuditLog auditLog, CurrentUser currentUser, Clock clock) {
         this.jdbc = jdbc;
         this.auditLog = auditLog;
-        this.actor = actor;
+        this.currentUser = currentUser;
         this.clock = clock;
     }
 
@@ -53,7 +53,7 @@ public class ImportBatches {
     @Transactional(propagation = Propagation.MANDATORY)
     public ImportBatch open(String kind, @Nullable UUID initiative, String fileName) {
         String name = fileName.length() > MAX_FILE_NAME ? fileName.substring(0, MAX_FILE_NAME) + "…" : fileName;
-        ImportBatch batch = new ImportBatch(UUID.randomUUID(), kind, initiative, name, actor.person(), clock.instant());
+        ImportBatch batch = new ImportBatch(UUID.randomUUID(), kind, initiative, name, currentUser.person(), clock.instant());
         jdbc.sql("INSERT INTO import_batch (id, kind, initiative, file_name, person, at) VALUES (?, ?, ?, ?, ?, ?)")
                 .params(batch.id(), kind)
                 .param(initiative)

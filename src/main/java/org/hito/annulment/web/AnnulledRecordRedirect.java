@@ -6,9 +6,9 @@ import java.util.stream.Stream;
 import org.hito.annulment.AnyRecords;
 import org.hito.audit.record.PagePath;
 import org.hito.platform.NotFound;
-import org.hito.platform.PastMoment;
+import org.hito.platform.AsOfTime;
 import org.hito.platform.past.AnnulledRecords;
-import org.hito.platform.web.Paths;
+import org.hito.platform.web.RequestPaths;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.core.Ordered;
@@ -34,10 +34,10 @@ class AnnulledRecordRedirect implements HandlerExceptionResolver {
     @Override
     public @Nullable ModelAndView resolveException(
             HttpServletRequest request, HttpServletResponse response, @Nullable Object handler, Exception error) {
-        if (!(error instanceof NotFound) || !request.getMethod().equals("GET") || PastMoment.read() != null) {
+        if (!(error instanceof NotFound) || !request.getMethod().equals("GET") || AsOfTime.read() != null) {
             return null;
         }
-        String page = Paths.asked(request);
+        String page = RequestPaths.of(request);
         return records.types().stream()
                 .flatMap(type -> Stream.ofNullable(type.pagePattern())
                         .flatMap(pattern -> new PagePath(pattern).thing(page).stream())

@@ -14,7 +14,7 @@ import org.hito.command.ReasonRequest;
 import org.hito.command.Target;
 import org.hito.form.FormInvalid;
 import org.hito.platform.AfterRequest;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.platform.past.TodayOnly;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -71,8 +71,8 @@ class AnnulmentPages {
         } catch (FormInvalid invalid) {
             response.setStatus(invalid.status().value());
             model.addAttribute("error", invalid.errors().get(0).message());
-        } catch (DependentRecords | StateMoved refused) {
-            AfterRequest.told(refused);
+        } catch (DependentRecords | StateConflict refused) {
+            AfterRequest.rememberRejection(refused);
             response.setStatus(refused.status().value());
             model.addAttribute("refused", refused);
         }

@@ -17,7 +17,7 @@ import org.hito.command.Target;
 import org.hito.form.FormInvalid;
 import org.hito.platform.AfterRequest;
 import org.hito.platform.ProblemException;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.platform.past.TodayOnly;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
@@ -72,14 +72,14 @@ class BulkAnnulmentPages {
                 AnnulmentResult result = commands.run(
                         AnnulRecord.class, Target.of(record.id()).with("type", type), ReasonRequest.of(grounds));
                 if (result.councilItem() != null) {
-                    refused.add(new Selected(record, new StateMoved("annul.asked")));
+                    refused.add(new Selected(record, new StateConflict("annul.asked")));
                 }
             } catch (FormInvalid invalid) {
                 response.setStatus(invalid.status().value());
                 model.addAttribute("error", invalid.errors().get(0).message());
                 return form(type, selection, model);
             } catch (ProblemException problem) {
-                AfterRequest.told(problem);
+                AfterRequest.rememberRejection(problem);
                 refused.add(new Selected(record, problem));
             }
         }

@@ -9,7 +9,7 @@ import org.hito.annulment.AnyRecord;
 import org.hito.annulment.AnyRecords;
 import org.hito.audit.record.PagePath;
 import org.hito.platform.Ids;
-import org.hito.platform.PastMoment;
+import org.hito.platform.AsOfTime;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -30,7 +30,7 @@ public class RecordActions {
 
     /** Null if the page is not that of a record, or if it shows a past date. */
     public @Nullable Links on(String page) {
-        if (PastMoment.read() != null) {
+        if (AsOfTime.read() != null) {
             return null;
         }
         Matcher generic = GENERIC.matcher(page);

@@ -14,9 +14,9 @@ import org.hito.command.Target;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeLocks;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.task.FormCommands;
 import org.hito.workflow.teamwork.AddTodo;
 import org.hito.workflow.teamwork.Todo;
@@ -52,7 +52,7 @@ public class AddGapTodo
     private final InitiativeLocks locks;
     private final AnswerTexts texts;
     private final AuditLog auditLog;
-    private final CurrentActor actor;
+    private final CurrentUser currentUser;
     private final CommunityCalendar calendar;
 
     AddGapTodo(
@@ -63,7 +63,7 @@ public class AddGapTodo
             InitiativeLocks locks,
             AnswerTexts texts,
             AuditLog auditLog,
-            CurrentActor actor,
+            CurrentUser currentUser,
             CommunityCalendar calendar) {
         this.assessor = assessor;
         this.gaps = gaps;
@@ -72,7 +72,7 @@ public class AddGapTodo
         this.locks = locks;
         this.texts = texts;
         this.auditLog = auditLog;
-        this.actor = actor;
+        this.currentUser = currentUser;
         this.calendar = calendar;
     }
 
@@ -103,7 +103,7 @@ public class AddGapTodo
         AssessmentItem.GapTodo existing =
                 gaps.todosByItem(it.initiative.id(), it.questionnaire.id()).get(it.item.id());
         return addTodo.permission(it.initiative)
-                .unless(existing != null && !existing.done(), () -> StateMoved.slip("problem.assessment-todo-exists"));
+                .unless(existing != null && !existing.done(), () -> StateConflict.harmless("problem.assessment-todo-exists"));
     }
 
     @Override
@@ -123,7 +123,7 @@ public class AddGapTodo
                 .put(
                         "assignee",
                         Objects.requireNonNullElse(
-                                input.assignee(), actor.person().toString()))
+                                input.assignee(), currentUser.person().toString()))
                 .put("due", due.toString());
         Todo todo = forms.submit(AddTodo.class, it.initiative.id(), form);
         Gaps.Gap gap = new Gaps.Gap(UUID.randomUUID(), it.questionnaire.id(), it.item.id(), todo);

@@ -21,7 +21,7 @@ import org.hito.assessment.questionnaire.SourceTable.Column;
 import org.hito.audit.record.LiveColumn.Type;
 import org.hito.audit.record.LiveTable;
 import org.hito.integration.table.CitedRow;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
@@ -35,11 +35,11 @@ class AnswerTexts {
     private static final Set<String> NOT_NAMING = Set.of(LiveTable.ID, "initiativeName", "projectName", "taxId");
 
     private final MessageSource messages;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
 
-    AnswerTexts(MessageSource messages, Moments moments) {
+    AnswerTexts(MessageSource messages, DateFormatter dateFormatter) {
         this.messages = messages;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
     }
 
     String text(String key, Object... arguments) {
@@ -142,7 +142,7 @@ class AnswerTexts {
         return filters.stream()
                 .map(filter -> {
                     Column column = table.column(filter.column());
-                    String operands = filter.operandsOn(moments.today())
+                    String operands = filter.operandsOn(dateFormatter.today())
                             .map(it -> format(it, column))
                             .collect(Collectors.joining(" / "));
                     return text("assessment.filter." + filter.operator(), column.description(), operands);
@@ -167,10 +167,10 @@ class AnswerTexts {
             return text("assessment.filter." + value);
         }
         if (value instanceof Instant time) {
-            return moments.day(time);
+            return dateFormatter.day(time);
         }
         if (value instanceof LocalDate day) {
-            return moments.day(day);
+            return dateFormatter.day(day);
         }
         return value.toString().replaceFirst("(?s)^(.{" + MAX_CELL + "}).+", "$1…");
     }

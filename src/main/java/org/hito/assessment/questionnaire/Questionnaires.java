@@ -20,9 +20,9 @@ import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.platform.TooLarge;
-import org.hito.platform.file.TextLetters;
+import org.hito.platform.file.TextEncoding;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.core.io.ClassPathResource;
@@ -107,7 +107,7 @@ public class Questionnaires implements SubjectLoader<QuestionnaireSummary> {
         List<QuestionnaireSummary> loaded = loaded();
         boolean replaces = loaded.stream().anyMatch(it -> it.id().equals(parsed.id()));
         if (!replaces && loaded.size() >= MAX_LOADED) {
-            throw StateMoved.slip("problem.questionnaires-too-many", MAX_LOADED);
+            throw StateConflict.harmless("problem.questionnaires-too-many", MAX_LOADED);
         }
         change(
                 QuestionnaireRecords.LOADED,
@@ -179,7 +179,7 @@ public class Questionnaires implements SubjectLoader<QuestionnaireSummary> {
             if (content.length > limit) {
                 throw new TooLarge("problem.questionnaire-too-large", MAX_KILOBYTES);
             }
-            return TextLetters.sure(content).orElseGet(() -> new String(content, Charset.forName("windows-1252")));
+            return TextEncoding.tryDecode(content).orElseGet(() -> new String(content, Charset.forName("windows-1252")));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -6,7 +6,7 @@ import java.time.Period;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.hito.platform.SearchWords;
+import org.hito.platform.SearchPatterns;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +47,6 @@ public record RowFilter(String column, Operator operator, List<Object> operands)
         }
         return operand instanceof LocalDate day
                 ? ((LocalDate) cell).compareTo(day)
-                : SearchWords.whole(cell.toString()).compareTo(SearchWords.whole(operand.toString()));
+                : SearchPatterns.plainFullText(cell.toString()).compareTo(SearchPatterns.plainFullText(operand.toString()));
     }
 }

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.hito.audit.record.LiveColumn.Type;
 import org.hito.integration.table.CitedRow;
-import org.hito.platform.SearchWords;
+import org.hito.platform.SearchPatterns;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,7 +76,7 @@ public record RowQuery(
             case COUNT -> count;
             case DISTINCT ->
                 BigDecimal.valueOf(cells(counted, now)
-                        .map(it -> SearchWords.whole(it.toString()))
+                        .map(it -> SearchPatterns.plainFullText(it.toString()))
                         .distinct()
                         .count());
             case SUM -> sum(counted, now);

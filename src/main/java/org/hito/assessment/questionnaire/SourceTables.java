@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import org.hito.audit.record.LiveColumn;
 import org.hito.audit.record.LiveTable;
 import org.hito.audit.record.LiveTables;
-import org.hito.platform.web.AllTexts;
+import org.hito.platform.web.SearchableMessageSource;
 import org.springframework.stereotype.Component;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -22,7 +22,7 @@ public class SourceTables {
 
     private final SingletonSupplier<Map<String, SourceTable>> byName;
 
-    SourceTables(LiveTables tables, AllTexts texts) {
+    SourceTables(LiveTables tables, SearchableMessageSource texts) {
         this.byName = SingletonSupplier.of(() -> Collections.unmodifiableMap(new TreeMap<>(tables.all().stream()
                 .filter(it -> !it.name().equals(TASKS))
                 .collect(Collectors.toMap(LiveTable::name, it -> describe(it, texts))))));
@@ -32,7 +32,7 @@ public class SourceTables {
         return byName.obtain();
     }
 
-    private static SourceTable describe(LiveTable table, AllTexts texts) {
+    private static SourceTable describe(LiveTable table, SearchableMessageSource texts) {
         Map<String, SourceTable.Column> columns = new LinkedHashMap<>();
         for (LiveColumn column : table.columns()) {
             if (!column.name().endsWith("Label")) {
@@ -47,9 +47,9 @@ public class SourceTables {
         return new SourceTable(table.name(), columns);
     }
 
-    private static Map<String, String> labels(LiveTable.Codes codes, AllTexts texts) {
+    private static Map<String, String> labels(LiveTable.Codes codes, SearchableMessageSource texts) {
         String prefix = codes.labelPrefix() + ".";
-        Collection<String> values = codes.values().isEmpty() ? texts.behind(prefix) : codes.values();
+        Collection<String> values = codes.values().isEmpty() ? texts.keySuffixes(prefix) : codes.values();
         return new TreeMap<>(values.stream()
                 .filter(it -> it.matches("[A-Z0-9_]+"))
                 .collect(Collectors.toMap(it -> it, it -> prefix + it)));

@@ -5,7 +5,7 @@ import org.hito.command.CommandRoute;
 import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.springframework.http.HttpStatus;
 
 /** An administrator withdraws a loaded questionnaire. Its to-dos remain. */
@@ -29,7 +29,7 @@ public class WithdrawQuestionnaire implements ButtonCommand<QuestionnaireSummary
     public Permission permission(QuestionnaireSummary questionnaire) {
         return questionnaires
                 .changePermission()
-                .unless(questionnaire.builtIn(), () -> StateMoved.slip("problem.questionnaire-built-in"));
+                .unless(questionnaire.builtIn(), () -> StateConflict.harmless("problem.questionnaire-built-in"));
     }
 
     @Override

@@ -6,7 +6,7 @@ import org.hito.assessment.answer.Assessor;
 import org.hito.assessment.answer.InitiativeAssessment;
 import org.hito.command.Commands;
 import org.hito.initiative.InitiativeFrames;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Ids;
 import org.hito.workflow.teamwork.AddTodo;
 import org.hito.workflow.teamwork.Colleagues;
@@ -27,15 +27,15 @@ class AssessmentPages {
     private final InitiativeFrames frames;
     private final Commands commands;
     private final Colleagues colleagues;
-    private final CurrentActor actor;
+    private final CurrentUser currentUser;
 
     AssessmentPages(
-            Assessor assessor, InitiativeFrames frames, Commands commands, Colleagues colleagues, CurrentActor actor) {
+            Assessor assessor, InitiativeFrames frames, Commands commands, Colleagues colleagues, CurrentUser currentUser) {
         this.assessor = assessor;
         this.frames = frames;
         this.commands = commands;
         this.colleagues = colleagues;
-        this.actor = actor;
+        this.currentUser = currentUser;
     }
 
     @GetMapping
@@ -58,7 +58,7 @@ class AssessmentPages {
         InitiativeAssessment assessment = show(selection, EVIDENCE_ON_PAGE, model);
         model.addAttribute("answer", assessment.items().get(0));
         model.addAttribute("colleagues", colleagues.of(selection.initiative().id()));
-        model.addAttribute("assignee", actor.person());
+        model.addAttribute("assignee", currentUser.person());
         model.addAttribute("due", assessment.asOf().plusDays(AddGapTodo.DAYS_TO_DO));
         return "assessment/item";
     }

@@ -9,8 +9,8 @@ import org.hito.assessment.questionnaire.Questionnaires;
 import org.hito.assessment.questionnaire.SourceTables;
 import org.hito.command.NotACommand;
 import org.hito.command.Redirect;
-import org.hito.platform.PastMoment;
-import org.hito.platform.StateMoved;
+import org.hito.platform.AsOfTime;
+import org.hito.platform.StateConflict;
 import org.hito.platform.TooLarge;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -45,7 +45,7 @@ class QuestionnairePages {
         model.addAttribute("questionnaires", questionnaires.all());
         model.addAttribute(
                 "mayChange",
-                PastMoment.read() == null && questionnaires.changePermission().isGranted());
+                AsOfTime.read() == null && questionnaires.changePermission().isGranted());
         model.addAttribute("maxKilobytes", Questionnaires.MAX_KILOBYTES);
         model.addAttribute("maxItems", Questionnaires.MAX_ITEMS);
         return "assessment/questionnaires";
@@ -67,7 +67,7 @@ class QuestionnairePages {
             return new Redirect(Questionnaires.PAGE, Map.of())
                     .notice(questionnaires.load(file).replaced() ? "questionnaire.replaced" : "questionnaire.loaded")
                     .send(flash);
-        } catch (InvalidQuestionnaire | TooLarge | StateMoved rejected) {
+        } catch (InvalidQuestionnaire | TooLarge | StateConflict rejected) {
             response.setStatus(rejected.status().value());
             model.addAttribute(
                     "rejection",

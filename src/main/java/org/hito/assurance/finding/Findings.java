@@ -12,7 +12,7 @@ import org.hito.identity.Role;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
 import org.hito.platform.list.SqlSource;
-import org.hito.platform.past.Past;
+import org.hito.platform.past.AsOfReader;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -22,12 +22,12 @@ public class Findings implements SubjectLoader<Finding> {
 
     private final FindingTable table;
     private final People people;
-    private final Past past;
+    private final AsOfReader asOfReader;
 
-    Findings(FindingTable table, People people, Past past) {
+    Findings(FindingTable table, People people, AsOfReader asOfReader) {
         this.table = table;
         this.people = people;
-        this.past = past;
+        this.asOfReader = asOfReader;
     }
 
     /** Newest first. */
@@ -43,7 +43,7 @@ public class Findings implements SubjectLoader<Finding> {
     }
 
     public Finding get(UUID id) {
-        return past.there("finding", id, () -> visible(id));
+        return asOfReader.readExisting("finding", id, () -> visible(id));
     }
 
     @Override

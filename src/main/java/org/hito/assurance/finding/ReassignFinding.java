@@ -20,9 +20,9 @@ import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.task.InboxTasks;
 import org.hito.workflow.task.Notices;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +50,7 @@ public class ReassignFinding implements InputCommand<Finding, ReassignFinding.Ne
     private final Notices notices;
     private final ApplicationEventPublisher events;
     private final People people;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final CommunityCalendar calendar;
     private final Clock clock;
 
@@ -62,7 +62,7 @@ public class ReassignFinding implements InputCommand<Finding, ReassignFinding.Ne
             Notices notices,
             ApplicationEventPublisher events,
             People people,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             CommunityCalendar calendar,
             Clock clock) {
         this.findings = findings;
@@ -72,7 +72,7 @@ public class ReassignFinding implements InputCommand<Finding, ReassignFinding.Ne
         this.notices = notices;
         this.events = events;
         this.people = people;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.calendar = calendar;
         this.clock = clock;
     }
@@ -96,8 +96,8 @@ public class ReassignFinding implements InputCommand<Finding, ReassignFinding.Ne
     @Override
     public Permission permission(Finding finding) {
         return people.permission(Role.AUDITOR)
-                .unless(finding.status() == Status.CLOSED, () -> new StateMoved("problem.finding-closed"))
-                .unless(finding.status() == Status.ANSWERED, () -> new StateMoved("problem.finding-answered"));
+                .unless(finding.status() == Status.CLOSED, () -> new StateConflict("problem.finding-closed"))
+                .unless(finding.status() == Status.ANSWERED, () -> new StateConflict("problem.finding-answered"));
     }
 
     /** The possible new owners. */
@@ -127,7 +127,7 @@ public class ReassignFinding implements InputCommand<Finding, ReassignFinding.Ne
 
     private Finding reassign(Finding before, UUID owner, LocalDate due) {
         Instant now = clock.instant();
-        table.reassign(before.id(), owner, due, currentActor.person(), now);
+        table.reassign(before.id(), owner, due, currentUser.person(), now);
         Finding after = findings.get(before.id());
         auditLog.reassigned(after, now);
         notifyPreviousOwner(before, after);

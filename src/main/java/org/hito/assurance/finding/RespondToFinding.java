@@ -3,7 +3,7 @@ package org.hito.assurance.finding;
 import java.time.Clock;
 import org.hito.assurance.finding.Finding.Action;
 import org.hito.assurance.finding.Finding.Step;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -17,19 +17,19 @@ public class RespondToFinding {
 
     private final FindingTable table;
     private final FindingAuditWriter auditLog;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final Clock clock;
 
-    RespondToFinding(FindingTable table, FindingAuditWriter auditLog, CurrentActor currentActor, Clock clock) {
+    RespondToFinding(FindingTable table, FindingAuditWriter auditLog, CurrentUser currentUser, Clock clock) {
         this.table = table;
         this.auditLog = auditLog;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.clock = clock;
     }
 
     @Transactional(propagation = Propagation.MANDATORY)
     public void execute(Finding finding, Action action, String words) {
-        Step step = new Step(action, words.strip(), currentActor.person(), clock.instant());
+        Step step = new Step(action, words.strip(), currentUser.person(), clock.instant());
         table.add(finding, step);
         auditLog.stepAdded(finding, step);
     }

@@ -10,7 +10,7 @@ import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.task.InboxTasks;
 import org.hito.workflow.task.Notices;
 
@@ -47,10 +47,10 @@ public class TakeReview implements ButtonCommand<Finding, Finding> {
     @Override
     public Permission permission(Finding finding) {
         return people.permission(Role.AUDITOR)
-                .unless(finding.status() != Status.ANSWERED, () -> new StateMoved("problem.finding-unanswered"))
+                .unless(finding.status() != Status.ANSWERED, () -> new StateConflict("problem.finding-unanswered"))
                 .unless(
                         judges(finding.writer(), people.having(Role.AUDITOR)),
-                        () -> new StateMoved("problem.finding-reviewed-by-writer"));
+                        () -> new StateConflict("problem.finding-reviewed-by-writer"));
     }
 
     @Override

@@ -18,7 +18,7 @@ import org.hito.form.FormOption;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
 import org.hito.workflow.engine.Processes;
 import org.hito.workflow.task.Answers;
@@ -57,7 +57,7 @@ public class WriteFinding implements FormCommand<None, Finding> {
     private final History history;
     private final Processes processes;
     private final People people;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final CommunityCalendar calendar;
     private final JsonMapper json;
     private final Clock clock;
@@ -68,7 +68,7 @@ public class WriteFinding implements FormCommand<None, Finding> {
             History history,
             Processes processes,
             People people,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             CommunityCalendar calendar,
             JsonMapper json,
             Clock clock) {
@@ -77,7 +77,7 @@ public class WriteFinding implements FormCommand<None, Finding> {
         this.history = history;
         this.processes = processes;
         this.people = people;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.calendar = calendar;
         this.json = json;
         this.clock = clock;
@@ -125,7 +125,7 @@ public class WriteFinding implements FormCommand<None, Finding> {
                 form.entry(),
                 form.owner(),
                 form.due(),
-                currentActor.person(),
+                currentUser.person(),
                 clock.instant(),
                 List.of());
         table.add(made);

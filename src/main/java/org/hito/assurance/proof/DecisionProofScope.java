@@ -26,7 +26,7 @@ import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -126,7 +126,7 @@ class DecisionProofScope {
                         () -> new NotAllowed("problem.history-not-visible"))
                 .unless(
                         rounds.last(item.id()).filter(Round::open).isPresent(),
-                        () -> new StateMoved("problem.proof-too-early"));
+                        () -> new StateConflict("problem.proof-too-early"));
     }
 
     private static boolean has(HistoryEntry entry, String key, Set<String> ids) {

@@ -17,7 +17,7 @@ import org.hito.audit.AuditedValue;
 import org.hito.council.item.ItemTitles;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.thymeleaf.ITemplateEngine;
@@ -44,7 +44,7 @@ class ProofDecisionPages {
     private final FilesOfItem files;
     private final ProofDocumentIndex listed;
     private final ItemTitles titles;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
 
     ProofDecisionPages(
             ITemplateEngine templates,
@@ -53,14 +53,14 @@ class ProofDecisionPages {
             FilesOfItem files,
             ProofDocumentIndex listed,
             ItemTitles titles,
-            Moments moments) {
+            DateFormatter dateFormatter) {
         this.templates = templates;
         this.rounds = rounds;
         this.votes = votes;
         this.files = files;
         this.listed = listed;
         this.titles = titles;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
     }
 
     /** Grouped by the name of the body, in date order. */
@@ -71,7 +71,7 @@ class ProofDecisionPages {
                         LinkedHashMap::new,
                         Collectors.mapping(
                                 it -> new Line(
-                                        path(it, language), titles.say(it.title()), moments.day(it.at()), it.outcome()),
+                                        path(it, language), titles.say(it.title()), dateFormatter.day(it.at()), it.outcome()),
                                 Collectors.toList())));
     }
 

@@ -18,7 +18,7 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.History;
 import org.hito.history.InitiativeHistory;
 import org.hito.history.AuditNames;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -55,13 +55,13 @@ class ProofDocumentIndex {
     private final AuditNames names;
     private final History history;
     private final InitiativeHistory told;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
 
-    ProofDocumentIndex(AuditNames names, History history, InitiativeHistory told, Moments moments) {
+    ProofDocumentIndex(AuditNames names, History history, InitiativeHistory told, DateFormatter dateFormatter) {
         this.names = names;
         this.history = history;
         this.told = told;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
     }
 
     List<Group> of(List<ProofDocument> papers, Locale language) {
@@ -151,6 +151,6 @@ class ProofDocumentIndex {
                         .collect(Collectors.toMap(
                                 it -> new History.EntryRef(
                                         it.entry().stream(), it.entry().seq()),
-                                it -> moments.day(it.entry().at()) + ": " + it.sentence()));
+                                it -> dateFormatter.day(it.entry().at()) + ": " + it.sentence()));
     }
 }

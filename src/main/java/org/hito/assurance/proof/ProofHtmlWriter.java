@@ -21,7 +21,7 @@ import org.hito.history.DifferenceFormatter;
 import org.hito.history.InitiativeHistory;
 import org.hito.history.InitiativeHistory.DescribedEntry;
 import org.hito.history.AuditNames;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
@@ -44,7 +44,7 @@ class ProofHtmlWriter {
 
     private final ITemplateEngine templates;
     private final MessageSource messages;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
     private final ItemTitles titles;
     private final ProofVoteFormatter votes;
     private final ProofDecisionPages decisions;
@@ -58,7 +58,7 @@ class ProofHtmlWriter {
     ProofHtmlWriter(
             ITemplateEngine templates,
             MessageSource messages,
-            Moments moments,
+            DateFormatter dateFormatter,
             ItemTitles titles,
             ProofVoteFormatter votes,
             ProofDecisionPages decisions,
@@ -70,7 +70,7 @@ class ProofHtmlWriter {
             TransactionTemplate transaction) {
         this.templates = templates;
         this.messages = messages;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
         this.titles = titles;
         this.votes = votes;
         this.decisions = decisions;
@@ -139,7 +139,7 @@ class ProofHtmlWriter {
                             .map(it -> new Chapter(
                                     history(it, language),
                                     names.ofStream(it.name()),
-                                    moments.moment(Objects.requireNonNull(
+                                    dateFormatter.moment(Objects.requireNonNull(
                                             proofContents.since().get(it)))))
                             .toList());
             values.put("checkpoint", checkpoint);
@@ -191,7 +191,7 @@ class ProofHtmlWriter {
                     "<li id=\"%1$d\" value=\"%1$d\"><span>%2$s</span> %3$s</li>\n"
                             .formatted(
                                     describedEntry.entry().seq(),
-                                    moments.moment(describedEntry.entry().at()),
+                                    dateFormatter.moment(describedEntry.entry().at()),
                                     escaped(describedEntry.sentence())));
         }
         some.clear();

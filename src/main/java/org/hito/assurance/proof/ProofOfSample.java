@@ -26,10 +26,10 @@ import org.hito.audit.Checkpoints;
 import org.hito.council.decision.Decision;
 import org.hito.council.item.ItemTitles;
 import org.hito.council.rule.Outcome;
-import org.hito.platform.Actor;
-import org.hito.platform.CurrentActor;
-import org.hito.platform.StateMoved;
-import org.hito.platform.web.Moments;
+import org.hito.platform.ActingUser;
+import org.hito.platform.CurrentUser;
+import org.hito.platform.StateConflict;
+import org.hito.platform.web.DateFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -62,44 +62,44 @@ public class ProofOfSample {
     private final DecisionSample sample;
     private final Proofs proofs;
     private final Checkpoints checkpoints;
-    private final CurrentActor actor;
+    private final CurrentUser currentUser;
     private final ITemplateEngine templates;
     private final ItemTitles titles;
     private final MessageSource messages;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
 
     ProofOfSample(
             DecisionSample sample,
             Proofs proofs,
             Checkpoints checkpoints,
-            CurrentActor actor,
+            CurrentUser currentUser,
             ITemplateEngine templates,
             ItemTitles titles,
             MessageSource messages,
-            Moments moments) {
+            DateFormatter dateFormatter) {
         this.sample = sample;
         this.proofs = proofs;
         this.checkpoints = checkpoints;
-        this.actor = actor;
+        this.currentUser = currentUser;
         this.templates = templates;
         this.titles = titles;
         this.messages = messages;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
     }
 
     /** Checks the permission now. The decisions are drawn when the proof is written, as the requesting user. */
     public Proofs.Proof of(DecisionSample.Criteria criteria) {
         sample.mayDraw(criteria);
-        Actor asking = actor.get();
+        ActingUser asking = currentUser.get();
         return new Proofs.Proof(
                 messages.getMessage("proof.sample.title", new Object[] {criteria.seed()}, LocaleContextHolder.getLocale()),
                 "hito-sample",
                 (out, percent) -> write(criteria, asking, out, percent));
     }
 
-    private void write(DecisionSample.Criteria criteria, Actor asking, OutputStream out, IntConsumer percent)
+    private void write(DecisionSample.Criteria criteria, ActingUser asking, OutputStream out, IntConsumer percent)
             throws IOException {
-        DecisionSample.Sample drawn = actor.as(asking, () -> sample.draw(criteria));
+        DecisionSample.Sample drawn = currentUser.as(asking, () -> sample.draw(criteria));
         ProofZip zip = new ProofZip(out);
         zip.add("README.txt", BundledProofFile.README.bytes());
         zip.add("style.css", BundledProofFile.STYLE.bytes());
@@ -116,7 +116,7 @@ public class ProofOfSample {
         for (Decision it : drawn.decisions()) {
             int before = folders.size();
             String folder = "%03d".formatted(before + 1);
-            Optional<Proofs.Proof> proof = actor.as(asking, () -> ofDecision(it));
+            Optional<Proofs.Proof> proof = currentUser.as(asking, () -> ofDecision(it));
             if (proof.isPresent()) {
                 if (!unpack(proof.get(), folder, zip, part -> percent.accept((100 * before + part) / all))) {
                     spoiled.add(folder);
@@ -134,7 +134,7 @@ public class ProofOfSample {
     private Optional<Proofs.Proof> ofDecision(Decision decision) {
         try {
             return Optional.of(proofs.ofDecision(decision.id()));
-        } catch (StateMoved votedOnAgain) {
+        } catch (StateConflict votedOnAgain) {
             return Optional.empty();
         }
     }
@@ -179,7 +179,7 @@ public class ProofOfSample {
                 lines.add(new Line(
                         titles.say(it.title()),
                         it.initiative() == null ? null : it.initiative().name(),
-                        moments.day(it.decidedAt()),
+                        dateFormatter.day(it.decidedAt()),
                         it.outcome(),
                         it.id(),
                         folder == null ? null : folder + "/" + ProofHtmlWriter.index(language),
@@ -189,8 +189,8 @@ public class ProofOfSample {
             values.put("language", language.getLanguage());
             values.put("seed", criteria.seed());
             values.put("among", drawn.among());
-            values.put("from", moments.day(criteria.from()));
-            values.put("to", moments.day(criteria.to()));
+            values.put("from", dateFormatter.day(criteria.from()));
+            values.put("to", dateFormatter.day(criteria.to()));
             values.put("lines", lines);
             return templates
                     .process("assurance/proof/sample", new Context(language, values))

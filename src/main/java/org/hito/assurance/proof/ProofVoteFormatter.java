@@ -24,7 +24,7 @@ import org.hito.council.round.Round;
 import org.hito.council.rule.RuleMessage;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -98,7 +98,7 @@ class ProofVoteFormatter {
     private final PhonedVotes phoned;
     private final People people;
     private final MessageSource messages;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
 
     ProofVoteFormatter(
             ItemTitles titles,
@@ -106,13 +106,13 @@ class ProofVoteFormatter {
             PhonedVotes phoned,
             People people,
             MessageSource messages,
-            Moments moments) {
+            DateFormatter dateFormatter) {
         this.titles = titles;
         this.conditions = conditions;
         this.phoned = phoned;
         this.people = people;
         this.messages = messages;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
     }
 
     /**
@@ -141,14 +141,14 @@ class ProofVoteFormatter {
         return new Condition(
                 condition.text(),
                 message("status." + condition.status()),
-                moments.day(condition.due()),
-                settled == null ? null : moments.moment(settled.at()),
+                dateFormatter.day(condition.due()),
+                settled == null ? null : dateFormatter.moment(settled.at()),
                 shown == null
                         ? null
                         : new Evidence(
                                 shown.text(),
                                 name(shown.by()),
-                                moments.moment(shown.at()),
+                                dateFormatter.moment(shown.at()),
                                 papers.stream()
                                         .filter(it -> shown.documents()
                                                 .contains(it.of().getOrDefault("document", "")))
@@ -171,7 +171,7 @@ class ProofVoteFormatter {
                 titles.say(round.item().title()),
                 asked,
                 round.open(),
-                moments.moment(round.open() ? round.deadline() : end.at() == null ? round.openedAt() : end.at()),
+                dateFormatter.moment(round.open() ? round.deadline() : end.at() == null ? round.openedAt() : end.at()),
                 outcome,
                 sentences(round.sentences()),
                 round.roll().stream()
@@ -192,7 +192,7 @@ class ProofVoteFormatter {
         return phoned.counted(round).stream()
                 .collect(Collectors.toMap(
                         PhonedVote::seat,
-                        it -> message("council.phone.by", name(it.writtenBy()), moments.moment(it.at()))));
+                        it -> message("council.phone.by", name(it.writtenBy()), dateFormatter.moment(it.at()))));
     }
 
     private Seat seat(
@@ -213,7 +213,7 @@ class ProofVoteFormatter {
                 ballot == null
                         ? List.of()
                         : ballot.conditions().stream()
-                                .map(it -> message("proof.index.condition", it.text(), moments.day(it.due())))
+                                .map(it -> message("proof.index.condition", it.text(), dateFormatter.day(it.due())))
                                 .toList(),
                 seat.claims().stream().map(this::claim).toList());
     }

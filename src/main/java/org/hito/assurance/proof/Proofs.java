@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.UUID;
 import java.util.function.IntConsumer;
-import org.hito.platform.Actor;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.ActingUser;
+import org.hito.platform.CurrentUser;
 import org.springframework.stereotype.Component;
 
 /** Creates proofs for users who may read all of their contents. */
@@ -51,7 +51,7 @@ public class Proofs {
     private final CommunityProofScope everything;
     private final GatherProof gather;
     private final WriteProof write;
-    private final CurrentActor actor;
+    private final CurrentUser currentUser;
 
     Proofs(
             DecisionProofScope decisions,
@@ -59,13 +59,13 @@ public class Proofs {
             CommunityProofScope everything,
             GatherProof gather,
             WriteProof write,
-            CurrentActor actor) {
+            CurrentUser currentUser) {
         this.decisions = decisions;
         this.initiatives = initiatives;
         this.everything = everything;
         this.gather = gather;
         this.write = write;
-        this.actor = actor;
+        this.currentUser = currentUser;
     }
 
     public Proof ofDecision(UUID round) {
@@ -78,11 +78,11 @@ public class Proofs {
 
     /** The community-wide proof. Finding its contents is slow, so that happens when it is written, as the requesting user. */
     public Proof ofEverything() {
-        Actor asking = actor.get();
+        ActingUser asking = currentUser.get();
         return new Proof(
                 everything.name(),
                 CommunityProofScope.FILE,
-                (out, percent) -> write.to(out, gather.of(actor.as(asking, everything::all)), percent));
+                (out, percent) -> write.to(out, gather.of(currentUser.as(asking, everything::all)), percent));
     }
 
     public Proof ofExcerpt(Excerpt excerpt) {

@@ -20,7 +20,7 @@ import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
-import org.hito.platform.web.AllTexts;
+import org.hito.platform.web.SearchableMessageSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -132,7 +132,7 @@ public class AuditSearch {
     private final AuditSearchTermResolver words;
     private final VotedMatters matters;
     private final CommunityCalendar calendar;
-    private final AllTexts texts;
+    private final SearchableMessageSource texts;
 
     AuditSearch(
             AuditLogBrowser desk,
@@ -141,7 +141,7 @@ public class AuditSearch {
             AuditSearchTermResolver words,
             VotedMatters matters,
             CommunityCalendar calendar,
-            AllTexts texts) {
+            SearchableMessageSource texts) {
         this.desk = desk;
         this.search = search;
         this.sentences = sentences;
@@ -153,7 +153,7 @@ public class AuditSearch {
 
     /** The event categories that can be used as a filter. */
     public SortedSet<String> kinds() {
-        return texts.behind("portfolio.history.kind.");
+        return texts.keySuffixes("portfolio.history.kind.");
     }
 
     /** The category of an event, apart from the categories about people. */

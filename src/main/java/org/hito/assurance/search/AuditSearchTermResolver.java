@@ -20,8 +20,8 @@ import org.hito.identity.PeopleDirectory;
 import org.hito.initiative.InitiativeList;
 import org.hito.platform.CommunityProfile;
 import org.hito.platform.PageLimit;
-import org.hito.platform.SearchWords;
-import org.hito.platform.web.AllTexts;
+import org.hito.platform.SearchPatterns;
+import org.hito.platform.web.SearchableMessageSource;
 import org.hito.project.register.ProjectList;
 import org.hito.workflow.engine.Models;
 import org.hito.workflow.task.TaskThings;
@@ -53,7 +53,7 @@ class AuditSearchTermResolver {
     /** These suffixes name variants of the description of one event. */
     private static final Pattern FORM_OF_SENTENCE = Pattern.compile("\\.(brief|secret|in-form|to-session)$");
 
-    private final AllTexts texts;
+    private final SearchableMessageSource texts;
     private final Models models;
     private final FormLabels forms;
     private final PeopleDirectory people;
@@ -66,7 +66,7 @@ class AuditSearchTermResolver {
     private final CommunityProfile community;
 
     AuditSearchTermResolver(
-            AllTexts texts,
+            SearchableMessageSource texts,
             Models models,
             FormLabels forms,
             PeopleDirectory people,
@@ -120,7 +120,7 @@ class AuditSearchTermResolver {
                                 had.entrySet().stream()
                                         .filter(it -> it.getValue() == most)
                                         .map(Map.Entry::getKey),
-                                texts.behind(SENTENCE + STEP).stream().map(it -> STEP + it))
+                                texts.keySuffixes(SENTENCE + STEP).stream().map(it -> STEP + it))
                         .collect(Collectors.toSet()),
                 Set.of());
     }
@@ -131,11 +131,11 @@ class AuditSearchTermResolver {
             return new Term(List.of(), part.amount(), Set.of(), Set.of(), List.of());
         }
         Locale locale = LocaleContextHolder.getLocale();
-        Set<String> keys = texts.saying(word, locale);
+        Set<String> keys = texts.keysContaining(word, locale);
         return new Term(
                 Stream.concat(
                                 Stream.concat(Stream.of(word), part.kept().stream())
-                                        .flatMap(it -> Stream.of(SearchWords.patterns(it))),
+                                        .flatMap(it -> Stream.of(SearchPatterns.patterns(it))),
                                 Stream.of(
                                                 Stream.of(
                                                                 constants(keys),
@@ -179,7 +179,7 @@ class AuditSearchTermResolver {
     private Stream<String> steps(String word, Locale locale) {
         return models.processes().stream()
                 .flatMap(it -> models.steps(it, locale).stream())
-                .filter(it -> SearchWords.plain(it.name()).contains(word))
+                .filter(it -> SearchPatterns.plain(it.name()).contains(word))
                 .map(it -> escaped(it.id()));
     }
 
@@ -195,7 +195,7 @@ class AuditSearchTermResolver {
         found.addAll(called);
         found.addAll(tasks.ofProjects(called));
         bodies.all().stream()
-                .filter(it -> SearchWords.plain(it.name()).contains(word))
+                .filter(it -> SearchPatterns.plain(it.name()).contains(word))
                 .map(Body::id)
                 .forEach(found::add);
         return found;

@@ -16,7 +16,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.hito.platform.SearchWords;
+import org.hito.platform.SearchPatterns;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,7 +63,7 @@ final class TypedText {
      */
     static List<Part> parts(String typed, Locale locale, ZoneId zone) {
         List<Part> parts = new ArrayList<>();
-        Matcher days = DAY.matcher(SearchWords.whole(typed.length() > LONGEST ? typed.substring(0, LONGEST) : typed));
+        Matcher days = DAY.matcher(SearchPatterns.plainFullText(typed.length() > LONGEST ? typed.substring(0, LONGEST) : typed));
         StringBuilder rest = new StringBuilder();
         while (days.find()) {
             Optional<Part> day = day(days, locale, zone);
@@ -111,7 +111,7 @@ final class TypedText {
 
     /** Whether the sentence contains all terms. */
     static boolean says(String sentence, List<Part> parts) {
-        String plain = SearchWords.whole(sentence);
+        String plain = SearchPatterns.plainFullText(sentence);
         return parts.stream().allMatch(it -> plain.contains(it.plain));
     }
 
@@ -140,6 +140,6 @@ final class TypedText {
     }
 
     private static boolean named(Month month, String word, Locale locale) {
-        return SearchWords.plain(month.getDisplayName(TextStyle.FULL, locale)).startsWith(word);
+        return SearchPatterns.plain(month.getDisplayName(TextStyle.FULL, locale)).startsWith(word);
     }
 }

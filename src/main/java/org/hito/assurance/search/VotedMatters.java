@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.hito.audit.search.AuditSearchQueryBuilder;
 import org.hito.council.item.ItemTitles;
 import org.hito.platform.PageLimit;
-import org.hito.platform.SearchWords;
+import org.hito.platform.SearchPatterns;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -66,7 +66,7 @@ class VotedMatters {
         return jdbc.sql(CALLED)
                 .param(
                         "titles",
-                        Stream.concat(Stream.of(SearchWords.patterns(word)), composed(word, language))
+                        Stream.concat(Stream.of(SearchPatterns.patterns(word)), composed(word, language))
                                 .toArray(String[]::new))
                 .param("most", PageLimit.MAX)
                 .query(UUID.class)
@@ -80,6 +80,6 @@ class VotedMatters {
 
     private Stream<String> composed(String word, Locale language) {
         return titles.storedVariants(word, language).stream()
-                .map(it -> SearchWords.literally(SearchWords.whole(it)).replaceAll("\\{\\d}", "%") + "%");
+                .map(it -> SearchPatterns.escapeLike(SearchPatterns.plainFullText(it)).replaceAll("\\{\\d}", "%") + "%");
     }
 }

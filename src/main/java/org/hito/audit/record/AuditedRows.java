@@ -17,8 +17,8 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.Comparison.Row;
 import org.hito.audit.Comparison.Rows;
 import org.hito.audit.Comparison.Share;
-import org.hito.platform.PastMoment;
-import org.hito.platform.database.Among;
+import org.hito.platform.AsOfTime;
+import org.hito.platform.database.IdConditions;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -72,7 +72,7 @@ public class AuditedRows {
         return new Queried(page, thing, query, derive) {
             @Override
             public boolean areOn(String path) {
-                return PastMoment.read() == null && super.areOn(path);
+                return AsOfTime.read() == null && super.areOn(path);
             }
         };
     }
@@ -147,9 +147,9 @@ public class AuditedRows {
             if (!hasInitiativesCached()) {
                 return List.of();
             }
-            Among.Asked asked = Among.these(initiatives);
-            return read(jdbc.sql(query + " WHERE it." + INITIATIVE + " = " + asked.sql())
-                    .param(asked.value()));
+            IdConditions.Operand operand = IdConditions.anyOf(initiatives);
+            return read(jdbc.sql(query + " WHERE it." + INITIATIVE + " = " + operand.sql())
+                    .param(operand.value()));
         }
 
         /** The ids are inlined, because a generic plan would expect only a few rows between them. */

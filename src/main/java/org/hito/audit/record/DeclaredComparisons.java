@@ -14,7 +14,7 @@ import org.hito.audit.Difference;
 import org.hito.audit.record.Aspect.Check;
 import org.hito.audit.record.Aspect.Comparisons;
 import org.hito.audit.record.Aspect.Recheck;
-import org.hito.platform.PastMoment;
+import org.hito.platform.AsOfTime;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -73,12 +73,12 @@ class DeclaredComparisons implements Comparison.Source {
 
     /** Some comparisons exist only for today, so a reading of the past must not be the one that takes the samples. */
     private List<Factory> factories() {
-        Instant past = PastMoment.read();
-        PastMoment.set(null);
+        Instant past = AsOfTime.read();
+        AsOfTime.set(null);
         try {
             return factories.obtain();
         } finally {
-            PastMoment.set(past);
+            AsOfTime.set(past);
         }
     }
 

@@ -10,7 +10,7 @@ import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Row;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
-import org.hito.platform.PastMoment;
+import org.hito.platform.AsOfTime;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.SmartLifecycle;
@@ -91,7 +91,7 @@ class EarlierFactsWriter implements RecordDeclaration, SmartLifecycle {
     }
 
     private List<Comparison> comparisons() {
-        return PastMoment.read() != null
+        return AsOfTime.read() != null
                 ? List.of()
                 : List.of(new Comparison(
                         "earlier-days",

@@ -10,7 +10,7 @@ import org.hito.audit.Difference;
 import org.hito.audit.RecordCheck;
 import org.hito.audit.AuditLogAlarm;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.PastMoment;
+import org.hito.platform.AsOfTime;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
@@ -51,7 +51,7 @@ public class KnownDifferences {
 
     /** Those of the day that is being read. The process history of an earlier day is computed from today's rows. */
     public List<Difference> current() {
-        Instant past = PastMoment.read();
+        Instant past = AsOfTime.read();
         return past == null
                 ? records.last()
                 : Stream.concat(

@@ -25,7 +25,7 @@ import org.hito.audit.Difference;
 import org.hito.audit.RecordAlarms;
 import org.hito.audit.RecordCheck;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.past.Past;
+import org.hito.platform.past.AsOfReader;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -42,7 +42,7 @@ public class PastRecordCheck {
     private static final Duration BETWEEN_CLOCKS = Duration.ofMinutes(5);
 
     private final RecordCheck records;
-    private final Past past;
+    private final AsOfReader asOfReader;
     private final JdbcClient jdbc;
     private final CommunityCalendar calendar;
     private final RecordAlarms alarms;
@@ -51,9 +51,9 @@ public class PastRecordCheck {
     private @Nullable LocalDate reached;
     private LocalDate lookedAgain = LocalDate.MIN;
 
-    PastRecordCheck(RecordCheck records, Past past, JdbcClient jdbc, CommunityCalendar calendar, RecordAlarms alarms) {
+    PastRecordCheck(RecordCheck records, AsOfReader asOfReader, JdbcClient jdbc, CommunityCalendar calendar, RecordAlarms alarms) {
         this.records = records;
-        this.past = past;
+        this.asOfReader = asOfReader;
         this.jdbc = jdbc;
         this.calendar = calendar;
         this.alarms = alarms;
@@ -189,7 +189,7 @@ public class PastRecordCheck {
 
     private List<Difference> differencesAsOf(Instant moment, Supplier<List<Difference>> compared) {
         AtomicReference<List<Difference>> told = new AtomicReference<>(List.of());
-        past.read(moment, () -> told.set(compared.get()));
+        asOfReader.read(moment, () -> told.set(compared.get()));
         return Objects.requireNonNull(told.get());
     }
 
@@ -199,7 +199,7 @@ public class PastRecordCheck {
      */
     private List<LocalDate> writtenSince() {
         LocalDate today = calendar.today();
-        Instant begin = past.begin();
+        Instant begin = asOfReader.historyStart();
         return jdbc
                 .sql("SELECT day, written FROM past_written(?) ORDER BY written DESC, day DESC")
                 .param(calendar.zone().getId())
@@ -217,7 +217,7 @@ public class PastRecordCheck {
         Instant start = calendar.startOf(day == null ? calendar.today() : day);
         return jdbc.sql("SELECT at FROM audit_entry WHERE at < ? AND at >= ? ORDER BY at DESC LIMIT 1")
                 .param(java.sql.Timestamp.from(start))
-                .param(java.sql.Timestamp.from(past.begin()))
+                .param(java.sql.Timestamp.from(asOfReader.historyStart()))
                 .query((row, n) -> calendar.dayOf(row.getTimestamp(1).toInstant()))
                 .optional();
     }

@@ -3,7 +3,7 @@ package org.hito.briefing.brief;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import org.hito.platform.web.Amounts;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -14,12 +14,12 @@ import org.springframework.stereotype.Component;
 public class BriefTexts {
 
     private final MessageSource messages;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
     private final Amounts amounts;
 
-    BriefTexts(MessageSource messages, Moments moments, Amounts amounts) {
+    BriefTexts(MessageSource messages, DateFormatter dateFormatter, Amounts amounts) {
         this.messages = messages;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
         this.amounts = amounts;
     }
 
@@ -28,7 +28,7 @@ public class BriefTexts {
     }
 
     public String day(LocalDate day) {
-        return moments.day(day);
+        return dateFormatter.day(day);
     }
 
     public String number(@Nullable BigDecimal value) {

@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import org.hito.council.session.Session;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -15,23 +15,23 @@ public class PackProgress {
     private record Running(UUID session, int percent) {}
 
     private final Map<UUID, Running> byPerson = new ConcurrentHashMap<>();
-    private final CurrentActor actor;
+    private final CurrentUser currentUser;
 
-    PackProgress(CurrentActor actor) {
-        this.actor = actor;
+    PackProgress(CurrentUser currentUser) {
+        this.currentUser = currentUser;
     }
 
     public void set(Session session, int percent) {
-        byPerson.put(actor.person(), new Running(session.id(), percent));
+        byPerson.put(currentUser.person(), new Running(session.id(), percent));
     }
 
     void end() {
-        byPerson.remove(actor.person());
+        byPerson.remove(currentUser.person());
     }
 
     /** Null unless the current user's pack for this session is being prepared. */
     public @Nullable Integer percent(Session session) {
-        Running running = byPerson.get(actor.person());
+        Running running = byPerson.get(currentUser.person());
         return running != null && running.session().equals(session.id()) ? running.percent() : null;
     }
 }

@@ -22,7 +22,7 @@ import org.hito.council.round.RoundList;
 import org.hito.council.rule.Choice;
 import org.hito.council.session.AgendaPoint;
 import org.hito.council.session.Session;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -50,7 +50,7 @@ class PointChapters {
     private final PointDocuments documents;
     private final PackPrinter printer;
     private final ItemTitles titles;
-    private final CurrentActor actor;
+    private final CurrentUser currentUser;
 
     PointChapters(
             RoundList rounds,
@@ -60,7 +60,7 @@ class PointChapters {
             PointDocuments documents,
             PackPrinter printer,
             ItemTitles titles,
-            CurrentActor actor) {
+            CurrentUser currentUser) {
         this.rounds = rounds;
         this.access = access;
         this.candidates = candidates;
@@ -68,12 +68,12 @@ class PointChapters {
         this.documents = documents;
         this.printer = printer;
         this.titles = titles;
-        this.actor = actor;
+        this.currentUser = currentUser;
     }
 
     boolean isRecused(AgendaPoint point) {
         return !access.mayReadDocuments(point.item())
-                || round(point).filter(it -> it.documentsHiddenFrom(actor.person())).isPresent();
+                || round(point).filter(it -> it.documentsHiddenFrom(currentUser.person())).isPresent();
     }
 
     /** A point for information without documents needs no page: its text is printed on the agenda. */

@@ -14,7 +14,7 @@ import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.TeamRole;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Ids;
 import org.hito.platform.Permission;
 import org.hito.workflow.engine.Processes;
@@ -45,7 +45,7 @@ public class CloseConsultation
     private final Consultations consultations;
     private final InitiativeAccess access;
     private final Processes processes;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final Clock clock;
 
     CloseConsultation(
@@ -54,14 +54,14 @@ public class CloseConsultation
             Consultations consultations,
             InitiativeAccess access,
             Processes processes,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             Clock clock) {
         this.table = table;
         this.auditLog = auditLog;
         this.consultations = consultations;
         this.access = access;
         this.processes = processes;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.clock = clock;
     }
 
@@ -107,7 +107,7 @@ public class CloseConsultation
         String grounds = check.grounds(input.grounds());
         check.validate();
         OpinionRequest request = context.request();
-        end(request, ConsultationEnd.DIRECTOR, currentActor.person(), grounds);
+        end(request, ConsultationEnd.DIRECTOR, currentUser.person(), grounds);
         processes.tell("council.consultation-closed", PROCESS, request.id().toString(), Map.of());
         return None.NONE;
     }

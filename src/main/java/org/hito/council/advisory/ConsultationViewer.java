@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 
 /**
  * The current user's relation to some consultations, loaded once for all of them.
@@ -21,7 +21,7 @@ public record ConsultationViewer(
     /** Requires an open consultation. A consultation is paused while its initiative is on hold. */
     Permission whileOpen(OpinionRequest request, Permission permission) {
         InitiativeStatus status = initiatives.get(request.initiative());
-        Permission open = permission.unless(!request.open(), () -> new StateMoved("problem.consultation-closed"));
+        Permission open = permission.unless(!request.open(), () -> new StateConflict("problem.consultation-closed"));
         return open.isGranted() && status != null ? status.work() : open;
     }
 }

@@ -21,11 +21,11 @@ import org.hito.initiative.Initiatives;
 import org.hito.initiative.Phase;
 import org.hito.initiative.Team;
 import org.hito.initiative.TeamRole;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Cursor;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
-import org.hito.platform.past.Past;
+import org.hito.platform.past.AsOfReader;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -43,9 +43,9 @@ public class Consultations {
     private final RoundAccess rounds;
     private final Bodies bodies;
     private final Team team;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final Clock clock;
-    private final Past past;
+    private final AsOfReader asOfReader;
 
     Consultations(
             OpinionTable table,
@@ -54,23 +54,23 @@ public class Consultations {
             RoundAccess rounds,
             Bodies bodies,
             Team team,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             Clock clock,
-            Past past) {
+            AsOfReader asOfReader) {
         this.table = table;
         this.initiatives = initiatives;
         this.access = access;
         this.rounds = rounds;
         this.bodies = bodies;
         this.team = team;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.clock = clock;
-        this.past = past;
+        this.asOfReader = asOfReader;
     }
 
     /** The current user's relation to these consultations. */
     public ConsultationViewer viewer(Collection<OpinionRequest> requests) {
-        UUID person = currentActor.person();
+        UUID person = currentUser.person();
         Set<UUID> about = requests.stream().map(OpinionRequest::initiative).collect(Collectors.toSet());
         return new ConsultationViewer(
                 person,
@@ -87,7 +87,7 @@ public class Consultations {
     }
 
     public OpinionRequest visible(UUID id) {
-        return past.there("council_opinion_request", id, () -> known(id));
+        return asOfReader.readExisting("council_opinion_request", id, () -> known(id));
     }
 
     private OpinionRequest known(UUID id) {
@@ -183,6 +183,6 @@ public class Consultations {
     }
 
     private List<Adviser> own(OpinionRequest request) {
-        return request.adviser(currentActor.person()).stream().toList();
+        return request.adviser(currentUser.person()).stream().toList();
     }
 }

@@ -2,11 +2,11 @@ package org.hito.council.advisory;
 
 import java.util.List;
 import java.util.UUID;
-import org.hito.platform.Actor;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.ActingUser;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -21,13 +21,13 @@ public class GiveOpinion {
     private final OpinionTable table;
     private final Consultations consultations;
     private final OpinionAuditWriter auditLog;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
 
-    GiveOpinion(OpinionTable table, Consultations consultations, OpinionAuditWriter auditLog, CurrentActor currentActor) {
+    GiveOpinion(OpinionTable table, Consultations consultations, OpinionAuditWriter auditLog, CurrentUser currentUser) {
         this.table = table;
         this.consultations = consultations;
         this.auditLog = auditLog;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
     }
 
     public Permission permission(OpinionRequest request, ConsultationViewer reader) {
@@ -39,16 +39,16 @@ public class GiveOpinion {
                                 .unless(
                                         asked != null && !reader.seats().contains(asked.seat()),
                                         () -> new NotAllowed("problem.opinion-seat-left")))
-                .unless(reader.now().isAfter(request.deadline()), () -> new StateMoved("problem.consultation-over"))
-                .unless(asked != null && asked.given() != null, () -> StateMoved.slip("problem.opinion-given"));
+                .unless(reader.now().isAfter(request.deadline()), () -> new StateConflict("problem.consultation-over"))
+                .unless(asked != null && asked.given() != null, () -> StateConflict.harmless("problem.opinion-given"));
     }
 
     /** Records the opinion from a seat's task. The caller completes the task. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void byTask(UUID id, UUID seat, Opinion opinion, String grounds) {
         OpinionRequest request = table.lock(id);
-        Adviser adviser = request.adviser(currentActor.person())
-                .filter(it -> it.seat().equals(seat) && currentActor.get().kind() == Actor.Kind.PERSON)
+        Adviser adviser = request.adviser(currentUser.person())
+                .filter(it -> it.seat().equals(seat) && currentUser.get().kind() == ActingUser.Kind.PERSON)
                 .orElseThrow(() -> new NotAllowed("problem.opinion-in-person"));
         ConsultationViewer reader = consultations.viewer(List.of(request));
         permission(request, reader).require();

@@ -17,9 +17,9 @@ import org.hito.command.Target;
 import org.hito.council.rule.CouncilRule;
 import org.hito.council.rule.RulePack;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.SimpleTypeConverter;
 import org.springframework.dao.DuplicateKeyException;
@@ -45,7 +45,7 @@ public class AddBody implements InputCommand<None, AddBody.NewBody, Body> {
     private final BodyOfInitiative ofInitiative;
     private final CommunityCalendar calendar;
     private final BodyAuditWriter auditLog;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final Clock clock;
 
     AddBody(
@@ -55,7 +55,7 @@ public class AddBody implements InputCommand<None, AddBody.NewBody, Body> {
             BodyOfInitiative ofInitiative,
             CommunityCalendar calendar,
             BodyAuditWriter auditLog,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             Clock clock) {
         this.administration = administration;
         this.table = table;
@@ -63,7 +63,7 @@ public class AddBody implements InputCommand<None, AddBody.NewBody, Body> {
         this.ofInitiative = ofInitiative;
         this.calendar = calendar;
         this.auditLog = auditLog;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.clock = clock;
     }
 
@@ -136,9 +136,9 @@ public class AddBody implements InputCommand<None, AddBody.NewBody, Body> {
         try {
             table.add(body);
         } catch (DuplicateKeyException e) {
-            throw StateMoved.slip("problem.body-exists", name);
+            throw StateConflict.harmless("problem.body-exists", name);
         }
-        versions.add(new RuleVersion(body.id(), 1, calendar.dayOf(now), rule, currentActor.person(), now));
+        versions.add(new RuleVersion(body.id(), 1, calendar.dayOf(now), rule, currentUser.person(), now));
         auditLog.added(body, calendar.dayOf(now));
         if (initiative != null) {
             ofInitiative.assign(initiative, body, null);

@@ -9,7 +9,7 @@ import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 
@@ -79,10 +79,10 @@ public class AddSeat implements InputCommand<Body, AddSeat.NewSeat, Body> {
     private UUID addTo(Body body, Position position, String institution, Sector sector) {
         List<Seat> seats = table.seats(body.id(), calendar.today());
         if (position == Position.CHAIR && seats.stream().anyMatch(seat -> seat.position() == Position.CHAIR)) {
-            throw new StateMoved("problem.chair-exists");
+            throw new StateConflict("problem.chair-exists");
         }
         if (full(body.kind(), seats.size())) {
-            throw new StateMoved("problem.nine-advisers", ADVISERS);
+            throw new StateConflict("problem.nine-advisers", ADVISERS);
         }
         UUID firm = body.kind() == BodyKind.ADVISORY_COUNCIL ? firms.requireFirmWithoutSeat(body, institution, seats) : null;
         int ordinal = table.nextOrdinal(body.id());

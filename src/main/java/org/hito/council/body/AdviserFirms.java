@@ -13,7 +13,7 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.KnownFirms;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.springframework.stereotype.Component;
 
 /**
@@ -64,7 +64,7 @@ public class AdviserFirms {
         KnownFirms known = firms.known(initiative);
         UUID firm = known.named(institution).orElseThrow(() -> notInCluster(institution, initiative));
         if (seated(known, firm, seats) > 0) {
-            throw new StateMoved("problem.institution-has-seat", institution);
+            throw new StateConflict("problem.institution-has-seat", institution);
         }
         return firm;
     }
@@ -78,7 +78,7 @@ public class AdviserFirms {
                 .filter(other -> other.holder() != null && !other.id().equals(seat.id()))
                 .toList();
         if (seated(known, firm, others) > 0) {
-            throw new StateMoved("problem.firm-has-adviser", seat.institution());
+            throw new StateConflict("problem.firm-has-adviser", seat.institution());
         }
     }
 
@@ -111,13 +111,13 @@ public class AdviserFirms {
     private static UUID initiative(Body body) {
         UUID initiative = body.initiative();
         if (initiative == null) {
-            throw new StateMoved("problem.advises-no-initiative", body.name());
+            throw new StateConflict("problem.advises-no-initiative", body.name());
         }
         return initiative;
     }
 
-    private StateMoved notInCluster(String institution, UUID initiative) {
-        return new StateMoved(
+    private StateConflict notInCluster(String institution, UUID initiative) {
+        return new StateConflict(
                 "problem.adviser-of-no-firm",
                 institution,
                 initiatives.get(initiative).name());

@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import org.hito.identity.SeatsOfPerson;
 import org.hito.identity.community.CommunitySettings;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.ReadOnce;
-import org.hito.platform.past.Past;
+import org.hito.platform.RequestCache;
+import org.hito.platform.past.AsOfReader;
 import org.springframework.stereotype.Component;
 
 /** Loads bodies and their current members, for other modules and for pages. */
@@ -22,18 +22,18 @@ public class Bodies implements SeatsOfPerson {
 
     private final BodyTable table;
     private final CommunityCalendar calendar;
-    private final Past past;
+    private final AsOfReader asOfReader;
     private final CommunitySettings settings;
 
-    Bodies(BodyTable table, CommunityCalendar calendar, Past past, CommunitySettings settings) {
+    Bodies(BodyTable table, CommunityCalendar calendar, AsOfReader asOfReader, CommunitySettings settings) {
         this.table = table;
         this.calendar = calendar;
-        this.past = past;
+        this.asOfReader = asOfReader;
         this.settings = settings;
     }
 
     public List<Body> all() {
-        return ReadOnce.read(new All(), () -> table.all(calendar.today()));
+        return RequestCache.read(new All(), () -> table.all(calendar.today()));
     }
 
     /** The council that receives new initiatives and model releases: the chosen one, or else the first that was created. */
@@ -55,8 +55,8 @@ public class Bodies implements SeatsOfPerson {
     }
 
     public Body get(UUID id) {
-        return past.there(
-                "council_body", "id", id, () -> ReadOnce.read(new BodyOf(id), () -> table.get(id, calendar.today())));
+        return asOfReader.readExisting(
+                "council_body", "id", id, () -> RequestCache.read(new BodyOf(id), () -> table.get(id, calendar.today())));
     }
 
     /** The bodies' names by id. Unknown ids are omitted. */
@@ -66,7 +66,7 @@ public class Bodies implements SeatsOfPerson {
 
     /** The seats in their order, as held today. */
     public List<Seat> seats(UUID body) {
-        return ReadOnce.read(new SeatsIn(body), () -> table.seats(body, calendar.today()));
+        return RequestCache.read(new SeatsIn(body), () -> table.seats(body, calendar.today()));
     }
 
     /** The state behind the ETag that a body's rule and seats share. */
@@ -92,12 +92,12 @@ public class Bodies implements SeatsOfPerson {
 
     @Override
     public List<HeldSeat> seatsOf(UUID person) {
-        return past.now(() -> seatsAsOf(person));
+        return asOfReader.now(() -> seatsAsOf(person));
     }
 
     @Override
     public List<HeldSeat> seatsAsOf(UUID person) {
-        return ReadOnce.read(new SeatsOf(person), () -> table.heldBy(Set.of(person), calendar.today())
+        return RequestCache.read(new SeatsOf(person), () -> table.heldBy(Set.of(person), calendar.today())
                 .getOrDefault(person, List.of()));
     }
 

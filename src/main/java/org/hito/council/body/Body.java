@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.council.rule.CouncilRule;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,6 +50,6 @@ public record Body(
     }
 
     Permission active() {
-        return Permission.granted().unless(retired(), () -> new StateMoved("problem.body-retired", name));
+        return Permission.granted().unless(retired(), () -> new StateConflict("problem.body-retired", name));
     }
 }

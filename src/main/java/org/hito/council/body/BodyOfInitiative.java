@@ -9,7 +9,7 @@ import org.hito.initiative.InitiativeBodies;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.BadInput;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -32,7 +32,7 @@ class BodyOfInitiative {
     void mustTake(UUID id, BodyKind kind) {
         var initiative = initiatives.find(id).orElseThrow(() -> new BadInput("problem.initiative-unknown"));
         if (kind == BodyKind.ADVISORY_COUNCIL && initiative.advisoryBody() != null) {
-            throw new StateMoved("problem.advisory-council-exists", initiative.name());
+            throw new StateConflict("problem.advisory-council-exists", initiative.name());
         }
         if (kind == BodyKind.PROMOTER_COUNCIL) {
             movable(initiative).require();
@@ -45,7 +45,7 @@ class BodyOfInitiative {
         return Permission.granted()
                 .unless(
                         council != null && pending.ofInitiative(initiative.id(), council),
-                        () -> new StateMoved("problem.rounds-open"));
+                        () -> new StateConflict("problem.rounds-open"));
     }
 
     /** The next submission goes to the new promoter council. A committee changes nothing. */

@@ -19,7 +19,7 @@ import org.hito.command.Target;
 import org.hito.council.rule.CouncilRule;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
@@ -40,7 +40,7 @@ public class ChangeRule implements InputCommand<Body, ChangeRule.NewRule, RuleVe
     private final RuleVersions versions;
     private final CommunityCalendar calendar;
     private final BodyAuditWriter auditLog;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final Clock clock;
     private final CouncilChangeNotifications notifications;
 
@@ -50,7 +50,7 @@ public class ChangeRule implements InputCommand<Body, ChangeRule.NewRule, RuleVe
             RuleVersions versions,
             CommunityCalendar calendar,
             BodyAuditWriter auditLog,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             Clock clock,
             CouncilChangeNotifications notifications) {
         this.administration = administration;
@@ -58,7 +58,7 @@ public class ChangeRule implements InputCommand<Body, ChangeRule.NewRule, RuleVe
         this.versions = versions;
         this.calendar = calendar;
         this.auditLog = auditLog;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.clock = clock;
         this.notifications = notifications;
     }
@@ -131,7 +131,7 @@ public class ChangeRule implements InputCommand<Body, ChangeRule.NewRule, RuleVe
         if (before.rule().hasSameSettings(rule) && !before.from().isAfter(from)) {
             return before;
         }
-        RuleVersion next = new RuleVersion(id, before.version() + 1, from, rule, currentActor.person(), now);
+        RuleVersion next = new RuleVersion(id, before.version() + 1, from, rule, currentUser.person(), now);
         versions.add(next);
         auditLog.ruleChanged(body, before.rule(), next);
         notifications.ruleChanged(body, from);

@@ -5,7 +5,7 @@ import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.Irreversible;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.springframework.context.ApplicationEventPublisher;
 
 /** The holder of a seat or the administrator removes its substitute, from today on. */
@@ -40,7 +40,7 @@ public class EndSubstitute implements ButtonCommand<SeatContext, Body> {
     @Override
     public Permission precondition(SeatContext context) {
         return Permission.granted()
-                .unless(context.seat().substitute() == null, () -> new StateMoved("problem.no-substitute"));
+                .unless(context.seat().substitute() == null, () -> new StateConflict("problem.no-substitute"));
     }
 
     @Override

@@ -18,7 +18,7 @@ import org.hito.command.Target;
 import org.hito.command.Versioned;
 import org.hito.platform.BadInput;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.format.annotation.DateTimeFormat;
@@ -119,7 +119,7 @@ public class GiveSeat
         Seat seat = locked.seat();
         seating.mustHaveNoSeat(holder, locked, seat.hasSubstitute(holder));
         if (table.endedAfter(seatId, since)) {
-            throw StateMoved.slip("problem.tenure-overlaps");
+            throw StateConflict.harmless("problem.tenure-overlaps");
         }
         LocalDate lastDay = since.minusDays(1);
         table.end(seatId, lastDay).forEach(it -> auditLog.taken(seat, it, lastDay));

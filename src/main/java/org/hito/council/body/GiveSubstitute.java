@@ -18,7 +18,7 @@ import org.hito.command.Target;
 import org.hito.command.Versioned;
 import org.hito.platform.BadInput;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.format.annotation.DateTimeFormat;
@@ -100,7 +100,7 @@ public class GiveSubstitute
         Body body = context.body();
         String problem =
                 body.kind() == BodyKind.ADVISORY_COUNCIL ? "problem.advisers-in-person" : "problem.no-substitutes";
-        return Permission.granted().unless(!body.rule().substitutes(), () -> new StateMoved(problem));
+        return Permission.granted().unless(!body.rule().substitutes(), () -> new StateConflict(problem));
     }
 
     @Override

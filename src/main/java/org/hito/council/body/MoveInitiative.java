@@ -15,7 +15,7 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 
@@ -75,7 +75,7 @@ public class MoveInitiative
     public Permission permission(Movable subject) {
         return administration
                 .permission()
-                .unless(!subject.initiative().status().open(), () -> new StateMoved("problem.initiative-is.CLOSED"));
+                .unless(!subject.initiative().status().open(), () -> new StateConflict("problem.initiative-is.CLOSED"));
     }
 
     @Override
@@ -108,7 +108,7 @@ public class MoveInitiative
         Body council = table.lock(chosen.orElseThrow().id(), calendar.today());
         council.active().require();
         if (initiative.directors().stream().anyMatch(it -> bodies.chairedBy(it).contains(council.id()))) {
-            throw new StateMoved("problem.chair-directs");
+            throw new StateConflict("problem.chair-directs");
         }
         assignment.assign(initiative.id(), council, grounds);
         return None.NONE;

@@ -9,7 +9,7 @@ import org.hito.identity.community.SettingChanged;
 import org.hito.platform.BadInput;
 import org.hito.platform.Ids;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
@@ -81,7 +81,7 @@ class PromoterCouncilSetting implements CommunitySetting {
         return Permission.granted()
                 .unless(
                         bodies.communityCouncil().filter(pending::ofCommunity).isPresent(),
-                        () -> new StateMoved("problem.council-has-matter"));
+                        () -> new StateConflict("problem.council-has-matter"));
     }
 
     @Override

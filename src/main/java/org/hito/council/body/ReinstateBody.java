@@ -5,7 +5,7 @@ import org.hito.command.CommandRoute;
 import org.hito.identity.community.CommunitySettingEditor;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 
 /** Makes a retired body active again. Its seats are vacant. */
 @CommandRoute(
@@ -40,7 +40,7 @@ public class ReinstateBody implements ButtonCommand<Body, Body> {
 
     @Override
     public Permission permission(Body body) {
-        return administration.permission().unless(!body.retired(), () -> StateMoved.slip("problem.body-not-retired"));
+        return administration.permission().unless(!body.retired(), () -> StateConflict.harmless("problem.body-not-retired"));
     }
 
     @Override

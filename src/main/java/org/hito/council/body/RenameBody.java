@@ -16,7 +16,7 @@ import org.hito.command.InputCommand;
 import org.hito.command.Target;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DuplicateKeyException;
 import tools.jackson.databind.json.JsonMapper;
@@ -82,7 +82,7 @@ public class RenameBody implements InputCommand<Body, RenameBody.BodyName, Body>
         try {
             table.rename(body.id(), name, json.writeValueAsString(formerNames));
         } catch (DuplicateKeyException taken) {
-            throw StateMoved.slip("problem.body-exists", name);
+            throw StateConflict.harmless("problem.body-exists", name);
         }
         auditLog.renamed(body, name, formerNames);
         return table.get(body.id(), calendar.today());

@@ -13,7 +13,7 @@ import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.Target;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 
 /** Corrects the institution and the sector of a seat. Earlier votes and minutes keep the values that they had. */
@@ -45,7 +45,7 @@ public class RenameSeat implements InputCommand<SeatContext, RenameSeat.SeatName
         return administration
                 .permission()
                 .and(context.body().active())
-                .unless(context.body().advisory(), () -> new StateMoved("problem.adviser-seat-of-firm"));
+                .unless(context.body().advisory(), () -> new StateConflict("problem.adviser-seat-of-firm"));
     }
 
     @Override

@@ -1,7 +1,7 @@
 package org.hito.council.body;
 
 import org.hito.platform.BadInput;
-import org.hito.platform.UnseenCharacters;
+import org.hito.platform.InvisibleCharacters;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the required fields of commands on bodies. A missing field is a bad request. */
@@ -12,7 +12,7 @@ final class RequiredFields {
     private RequiredFields() {}
 
     static String text(@Nullable String value, String field) {
-        if (value == null || value.isBlank() || value.length() > MAX_LENGTH || UnseenCharacters.inLine(value)) {
+        if (value == null || value.isBlank() || value.length() > MAX_LENGTH || InvisibleCharacters.hasForbiddenInLine(value)) {
             throw new BadInput("problem.missing", field);
         }
         return value.strip();

@@ -9,7 +9,7 @@ import org.hito.command.ReasonRequest;
 import org.hito.identity.community.CommunitySettings;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 
 /** Retires a body that has nothing left to do, and vacates its seats. Its decisions and minutes stay. */
 @CommandRoute(
@@ -67,18 +67,18 @@ public class RetireBody implements InputCommand<Body, ReasonRequest, Body> {
         return Permission.granted()
                 .unless(
                         ofCommunity && (chosen || bodies.communityCouncils().size() > 1),
-                        () -> new StateMoved("problem.retire-community-council"))
+                        () -> new StateConflict("problem.retire-community-council"))
                 .unless(
                         initiatives.of(body.id()).stream().findFirst(),
-                        it -> new StateMoved(
+                        it -> new StateConflict(
                                 body.advisory() ? "problem.retire-advisory-council" : "problem.retire-council-in-use",
                                 it.name()))
                 .unless(
                         pending.ofCommunity(body.id()) || pending.isSitting(body.id()),
-                        () -> new StateMoved("problem.council-has-matter"))
+                        () -> new StateConflict("problem.council-has-matter"))
                 .unless(
                         pending.hasUnfinishedSessions(body.id()),
-                        () -> new StateMoved("problem.retire-council-sessions"));
+                        () -> new StateConflict("problem.retire-council-sessions"));
     }
 
     @Override

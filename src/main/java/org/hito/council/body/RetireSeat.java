@@ -6,7 +6,7 @@ import org.hito.command.InputCommand;
 import org.hito.command.Irreversible;
 import org.hito.command.ReasonRequest;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 
 /** Removes a seat from a body and ends its holder's term. Earlier votes and minutes keep the seat. */
 @CommandRoute(
@@ -45,7 +45,7 @@ public class RetireSeat implements InputCommand<SeatContext, ReasonRequest, Body
     @Override
     public Permission precondition(SeatContext context) {
         return Permission.granted()
-                .unless(pending.isSitting(context.body().id()), () -> new StateMoved("problem.retire-seat-sitting"));
+                .unless(pending.isSitting(context.body().id()), () -> new StateConflict("problem.retire-seat-sitting"));
     }
 
     @Override

@@ -9,7 +9,7 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.KnownFirms;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -70,7 +70,7 @@ public class SeatAdvisers {
                     .filter(it -> firm.isPresent() && firm.equals(it.firmAmong(known)))
                     .findFirst();
             if (there.filter(it -> it.holder() != null).isPresent()) {
-                throw new StateMoved("problem.firm-has-adviser", adviser.firm());
+                throw new StateConflict("problem.firm-has-adviser", adviser.firm());
             }
             UUID seat = there.map(Seat::id)
                     .orElseGet(() -> addSeat.add(body, Position.MEMBER, adviser.firm(), Sector.PRIVATE));

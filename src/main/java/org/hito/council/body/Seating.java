@@ -13,8 +13,8 @@ import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
 import org.hito.platform.NotFound;
-import org.hito.platform.PlainName;
-import org.hito.platform.StateMoved;
+import org.hito.platform.NameNormaliser;
+import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -73,9 +73,9 @@ class Seating implements SubjectLoader<SeatContext> {
     }
 
     private Optional<PersonView> named(String typed) {
-        String name = PlainName.of(typed);
+        String name = NameNormaliser.of(typed);
         List<PersonView> all = people.enabled().stream()
-                .filter(it -> PlainName.of(it.displayName()).equals(name)
+                .filter(it -> NameNormaliser.of(it.displayName()).equals(name)
                         || it.id().toString().equals(typed))
                 .toList();
         return all.size() == 1 ? Optional.of(all.get(0)) : Optional.empty();
@@ -85,13 +85,13 @@ class Seating implements SubjectLoader<SeatContext> {
     void mustBeEligible(UUID id, LocalDate since, LocalDate today) {
         PersonView person = people.find(id).orElseThrow(() -> new BadInput("problem.person-unknown"));
         if (person.erased()) {
-            throw new StateMoved("problem.person-erased");
+            throw new StateConflict("problem.person-erased");
         }
         if (person.oversees()) {
-            throw new StateMoved("problem.never-votes", person.displayName());
+            throw new StateConflict("problem.never-votes", person.displayName());
         }
         if (person.organisation() != null) {
-            throw new StateMoved("problem.firm-account-has-no-seat", person.displayName());
+            throw new StateConflict("problem.firm-account-has-no-seat", person.displayName());
         }
         if (since.isAfter(today)) {
             throw new BadInput("problem.tenure-in-future");
@@ -104,7 +104,7 @@ class Seating implements SubjectLoader<SeatContext> {
                 .filter(other -> !other.id().equals(locked.seat().id()))
                 .anyMatch(other -> other.heldBy(person) || other.hasSubstitute(person));
         if (alreadyHere || elsewhere) {
-            throw StateMoved.slip("problem.person-has-seat");
+            throw StateConflict.harmless("problem.person-has-seat");
         }
     }
 

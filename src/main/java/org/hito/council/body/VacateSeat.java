@@ -5,7 +5,7 @@ import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.Irreversible;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.springframework.context.ApplicationEventPublisher;
 
 /** Ends the tenure of a seat's holder, so that the seat is vacant from today. Ballots that the holder has cast remain valid. */
@@ -47,7 +47,7 @@ public class VacateSeat implements ButtonCommand<SeatContext, Body> {
     @Override
     public Permission precondition(SeatContext context) {
         return Permission.granted()
-                .unless(context.seat().holder() == null, () -> StateMoved.slip("problem.seat-vacant"));
+                .unless(context.seat().holder() == null, () -> StateConflict.harmless("problem.seat-vacant"));
     }
 
     @Override

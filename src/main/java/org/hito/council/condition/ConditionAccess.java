@@ -12,7 +12,7 @@ import org.hito.council.body.Bodies;
 import org.hito.council.round.RoundAccess;
 import org.hito.council.rule.WaivedBy;
 import org.hito.initiative.Initiatives;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.NotAllowed;
 import org.springframework.stereotype.Component;
 
@@ -26,13 +26,13 @@ public class ConditionAccess {
     private final RoundAccess rounds;
     private final Initiatives initiatives;
     private final Bodies bodies;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
 
-    ConditionAccess(RoundAccess rounds, Initiatives initiatives, Bodies bodies, CurrentActor currentActor) {
+    ConditionAccess(RoundAccess rounds, Initiatives initiatives, Bodies bodies, CurrentUser currentUser) {
         this.rounds = rounds;
         this.bodies = bodies;
         this.initiatives = initiatives;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
     }
 
     void mustSee(TrackedCondition condition) {
@@ -48,7 +48,7 @@ public class ConditionAccess {
 
     /** The current user's relation to these conditions. */
     public ConditionPermissions viewer(Collection<TrackedCondition> conditions) {
-        UUID person = currentActor.person();
+        UUID person = currentUser.person();
         Set<UUID> chaired = rounds.presided();
         List<TrackedCondition> own = conditions.stream()
                 .filter(it -> chaired.contains(it.body()) || it.owner().equals(person))

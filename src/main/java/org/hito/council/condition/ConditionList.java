@@ -16,7 +16,7 @@ import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
 import org.hito.platform.list.SortKey;
 import org.hito.platform.list.SqlSource;
-import org.hito.platform.past.Past;
+import org.hito.platform.past.AsOfReader;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -32,7 +32,7 @@ public class ConditionList implements SubjectLoader<ConditionContext> {
     private final ConditionAccess conditionAccess;
     private final People people;
     private final ItemVisibilitySql scope;
-    private final Past past;
+    private final AsOfReader asOfReader;
 
     ConditionList(
             JdbcClient jdbc,
@@ -40,13 +40,13 @@ public class ConditionList implements SubjectLoader<ConditionContext> {
             ConditionAccess conditionAccess,
             People people,
             ItemVisibilitySql scope,
-            Past past) {
+            AsOfReader asOfReader) {
         this.jdbc = jdbc;
         this.table = table;
         this.conditionAccess = conditionAccess;
         this.people = people;
         this.scope = scope;
-        this.past = past;
+        this.asOfReader = asOfReader;
     }
 
     /**
@@ -111,7 +111,7 @@ public class ConditionList implements SubjectLoader<ConditionContext> {
 
     /** Returns the condition if the current user can see it. */
     public TrackedCondition visible(UUID id) {
-        return past.there("council_condition", "id", id, () -> requireVisible(existing(id)));
+        return asOfReader.readExisting("council_condition", "id", id, () -> requireVisible(existing(id)));
     }
 
     @Override

@@ -7,7 +7,7 @@ import org.hito.council.rule.WaivedBy;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 
 /**
  * The current user's permissions on a set of conditions, loaded once for all of them.
@@ -58,8 +58,8 @@ public record ConditionPermissions(
     Permission whilePending(TrackedCondition condition) {
         InitiativeStatus status = condition.initiative() == null ? null : initiatives.get(condition.initiative());
         return Permission.granted()
-                .unless(status != null && !status.atWork(), () -> new StateMoved("problem.initiative-is." + status))
-                .unless(!condition.asked(), () -> new StateMoved("problem.condition-is." + condition.status()));
+                .unless(status != null && !status.atWork(), () -> new StateConflict("problem.initiative-is." + status))
+                .unless(!condition.asked(), () -> new StateConflict("problem.condition-is." + condition.status()));
     }
 
     private boolean isRecused(TrackedCondition condition) {

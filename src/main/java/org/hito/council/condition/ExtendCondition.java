@@ -9,7 +9,7 @@ import org.hito.command.ReasonAndDateRequest;
 import org.hito.form.FieldError;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.springframework.core.annotation.Order;
 
 /** The chair gives more time for a condition. A second extension needs a vote if the body's rule says so. */
@@ -44,7 +44,7 @@ public class ExtendCondition implements InputCommand<ConditionContext, ReasonAnd
         TrackedCondition condition = context.condition();
         return context.standing()
                 .whilePending(condition)
-                .unless(condition.lapsed() != null, () -> new StateMoved("problem.condition-is.LAPSED"))
+                .unless(condition.lapsed() != null, () -> new StateConflict("problem.condition-is.LAPSED"))
                 .unless(
                         condition.extensions() > 0 && context.standing().bodyDecides(condition),
                         () -> new NotAllowed("problem.body-extends"));

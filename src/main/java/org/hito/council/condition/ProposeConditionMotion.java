@@ -15,8 +15,8 @@ import org.hito.council.round.AgendaItems;
 import org.hito.council.round.OpenItem;
 import org.hito.council.round.RoundList;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
-import org.hito.platform.web.Moments;
+import org.hito.platform.StateConflict;
+import org.hito.platform.web.DateFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -44,7 +44,7 @@ public class ProposeConditionMotion implements InputCommand<ConditionContext, Re
     private final AgendaItems items;
     private final RoundList rounds;
     private final ConditionDates dates;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
     private final MessageSource texts;
 
     ProposeConditionMotion(
@@ -54,7 +54,7 @@ public class ProposeConditionMotion implements InputCommand<ConditionContext, Re
             AgendaItems items,
             RoundList rounds,
             ConditionDates dates,
-            Moments moments,
+            DateFormatter dateFormatter,
             MessageSource texts) {
         this.motions = motions;
         this.auditLog = auditLog;
@@ -62,7 +62,7 @@ public class ProposeConditionMotion implements InputCommand<ConditionContext, Re
         this.items = items;
         this.rounds = rounds;
         this.dates = dates;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
         this.texts = texts;
     }
 
@@ -76,7 +76,7 @@ public class ProposeConditionMotion implements InputCommand<ConditionContext, Re
         TrackedCondition condition = context.condition();
         return context.standing()
                 .whilePending(condition)
-                .unless(condition.motion() != null, () -> StateMoved.slip("problem.condition-before-body"));
+                .unless(condition.motion() != null, () -> StateConflict.harmless("problem.condition-before-body"));
     }
 
     @Override
@@ -86,13 +86,13 @@ public class ProposeConditionMotion implements InputCommand<ConditionContext, Re
         check.validate();
         TrackedCondition condition = context.condition();
         if (until != null && !dates.extendsDeadline(condition, until)) {
-            throw StateMoved.slip("problem.not-an-extension");
+            throw StateConflict.harmless("problem.not-an-extension");
         }
         UUID item = openItem.execute(question(condition, until, grounds));
         try {
             motions.add(item, condition.id(), until, grounds);
         } catch (DuplicateKeyException already) {
-            throw StateMoved.slip("problem.condition-before-body");
+            throw StateConflict.harmless("problem.condition-before-body");
         }
         auditLog.motionRequested(condition, item, until, grounds);
         items.toWrittenVote(List.of(item));
@@ -112,8 +112,8 @@ public class ProposeConditionMotion implements InputCommand<ConditionContext, Re
                 say(
                         (until == null ? "waiver.text" : "time.text") + late,
                         condition.text(),
-                        moments.day(condition.due()),
-                        until == null ? "" : moments.day(until),
+                        dateFormatter.day(condition.due()),
+                        until == null ? "" : dateFormatter.day(until),
                         grounds),
                 List.of(),
                 approved.parties(),

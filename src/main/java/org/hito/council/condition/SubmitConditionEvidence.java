@@ -3,8 +3,8 @@ package org.hito.council.condition;
 import java.time.Clock;
 import java.util.List;
 import java.util.UUID;
-import org.hito.platform.CurrentActor;
-import org.hito.platform.StateMoved;
+import org.hito.platform.CurrentUser;
+import org.hito.platform.StateConflict;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -15,13 +15,13 @@ public class SubmitConditionEvidence {
 
     private final ConditionTable table;
     private final ConditionAuditWriter auditLog;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final Clock clock;
 
-    SubmitConditionEvidence(ConditionTable table, ConditionAuditWriter auditLog, CurrentActor currentActor, Clock clock) {
+    SubmitConditionEvidence(ConditionTable table, ConditionAuditWriter auditLog, CurrentUser currentUser, Clock clock) {
         this.table = table;
         this.auditLog = auditLog;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.clock = clock;
     }
 
@@ -30,10 +30,10 @@ public class SubmitConditionEvidence {
     public void execute(UUID id, String text, List<String> documents) {
         TrackedCondition condition = table.lock(id);
         if (!condition.toBeMet()) {
-            throw new StateMoved("problem.condition-is." + condition.status());
+            throw new StateConflict("problem.condition-is." + condition.status());
         }
         TrackedCondition.Evidence evidence =
-                new TrackedCondition.Evidence(text, List.copyOf(documents), currentActor.person(), clock.instant());
+                new TrackedCondition.Evidence(text, List.copyOf(documents), currentUser.person(), clock.instant());
         table.shown(id, evidence);
         auditLog.shown(condition, evidence);
     }

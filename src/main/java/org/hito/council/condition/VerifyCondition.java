@@ -4,10 +4,10 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.UUID;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -24,7 +24,7 @@ public class VerifyCondition {
     private final ConditionAuditWriter auditLog;
     private final ConditionDates dates;
     private final LapseCleanup lapseCleanup;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final Clock clock;
 
     VerifyCondition(
@@ -33,14 +33,14 @@ public class VerifyCondition {
             ConditionAuditWriter auditLog,
             ConditionDates dates,
             LapseCleanup lapseCleanup,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             Clock clock) {
         this.table = table;
         this.access = access;
         this.auditLog = auditLog;
         this.dates = dates;
         this.lapseCleanup = lapseCleanup;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.clock = clock;
     }
 
@@ -55,7 +55,7 @@ public class VerifyCondition {
     public void accept(UUID id) {
         TrackedCondition condition = lockForVerification(id);
         Instant now = clock.instant();
-        table.settle(id, ConditionStatus.MET, currentActor.person(), null, now);
+        table.settle(id, ConditionStatus.MET, currentUser.person(), null, now);
         auditLog.met(condition, now);
         lapseCleanup.clear(condition);
     }
@@ -72,9 +72,9 @@ public class VerifyCondition {
         TrackedCondition condition = table.lock(id);
         TrackedCondition.Evidence evidence = condition.evidence();
         if (condition.status() != ConditionStatus.SHOWN || evidence == null) {
-            throw new StateMoved("problem.condition-is." + condition.status());
+            throw new StateConflict("problem.condition-is." + condition.status());
         }
-        if (evidence.by().equals(currentActor.person())) {
+        if (evidence.by().equals(currentUser.person())) {
             throw new NotAllowed("problem.own-evidence");
         }
         access.mustNotBeRecused(condition);

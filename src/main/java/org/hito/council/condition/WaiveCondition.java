@@ -8,7 +8,7 @@ import org.hito.command.InputCommand;
 import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.command.ReasonRequest;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.springframework.core.annotation.Order;
@@ -30,7 +30,7 @@ public class WaiveCondition implements InputCommand<ConditionContext, ReasonRequ
     private final ConditionProcess token;
     private final ConditionAuditWriter auditLog;
     private final LapseCleanup lapseCleanup;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final Clock clock;
 
     WaiveCondition(
@@ -38,13 +38,13 @@ public class WaiveCondition implements InputCommand<ConditionContext, ReasonRequ
             ConditionProcess token,
             ConditionAuditWriter auditLog,
             LapseCleanup lapseCleanup,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             Clock clock) {
         this.table = table;
         this.token = token;
         this.auditLog = auditLog;
         this.lapseCleanup = lapseCleanup;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.clock = clock;
     }
 
@@ -67,7 +67,7 @@ public class WaiveCondition implements InputCommand<ConditionContext, ReasonRequ
         check.validate();
         TrackedCondition condition = context.condition();
         Instant now = clock.instant();
-        table.settle(condition.id(), ConditionStatus.WAIVED, currentActor.person(), grounds, now);
+        table.settle(condition.id(), ConditionStatus.WAIVED, currentUser.person(), grounds, now);
         auditLog.waived(condition, grounds, now);
         lapseCleanup.clear(condition);
         token.settled(condition.id());

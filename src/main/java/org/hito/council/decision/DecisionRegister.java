@@ -16,9 +16,9 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Cursor;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
-import org.hito.platform.ReadOnce;
-import org.hito.platform.SearchWords;
-import org.hito.platform.past.Past;
+import org.hito.platform.RequestCache;
+import org.hito.platform.SearchPatterns;
+import org.hito.platform.past.AsOfReader;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -41,7 +41,7 @@ public class DecisionRegister {
                FROM (SELECT concat_ws(' ', i.search_title, (SELECT its.search_text FROM initiative_view its WHERE its.id = i.initiative),
                  (SELECT string_agg(%1$s, ' ') FROM council_condition c WHERE c.round = r.id)) AS text OFFSET 0) known)
             """
-                    .formatted(SearchWords.plainSql("c.text"), ItemVisibilitySql.STANDS_ASIDE);
+                    .formatted(SearchPatterns.plainSql("c.text"), ItemVisibilitySql.STANDS_ASIDE);
 
     private static final String ROUNDS =
             "SELECT r.id FROM council_round r JOIN council_item i ON i.id = r.item WHERE r.status = 'CLOSED'";
@@ -54,7 +54,7 @@ public class DecisionRegister {
     private final ItemSearchPrefilter byWords;
     private final CommunityCalendar calendar;
     private final DecisionAuditWriter auditLog;
-    private final Past past;
+    private final AsOfReader asOfReader;
 
     DecisionRegister(
             JdbcClient jdbc,
@@ -62,13 +62,13 @@ public class DecisionRegister {
             ItemSearchPrefilter byWords,
             CommunityCalendar calendar,
             DecisionAuditWriter auditLog,
-            Past past) {
+            AsOfReader asOfReader) {
         this.jdbc = jdbc;
         this.scope = scope;
         this.byWords = byWords;
         this.calendar = calendar;
         this.auditLog = auditLog;
-        this.past = past;
+        this.asOfReader = asOfReader;
     }
 
     public PageOf<Decision> page(DecisionFilter filter, @Nullable String after, int limit) {
@@ -91,7 +91,7 @@ public class DecisionRegister {
                         filter.to() == null
                                 ? null
                                 : Timestamp.from(calendar.startOf(filter.to().plusDays(1))))
-                .param("words", filter.text() == null ? null : SearchWords.all(filter.text()))
+                .param("words", filter.text() == null ? null : SearchPatterns.all(filter.text()))
                 .param("today", calendar.today());
         if (cursor != null) {
             query = query.param("closedAt", Timestamp.from(cursor.instant(0))).param("id", cursor.id(1));
@@ -157,16 +157,16 @@ public class DecisionRegister {
 
     /** Returns the decision if the current user may see it. */
     public Decision visible(UUID round) {
-        return past.since(
+        return asOfReader.since(
                 () -> jdbc.sql("SELECT closed_at FROM council_round WHERE id = ?")
                         .param(round)
                         .query((row, n) -> row.getTimestamp(1).toInstant())
                         .optional(),
-                () -> past.ifOpenNow(() -> load(round)));
+                () -> asOfReader.ifReadableNow(() -> load(round)));
     }
 
     private Decision load(UUID round) {
-        return ReadOnce.read(new CacheKey(round), () -> ofReader(" AND r.id = :round")
+        return RequestCache.read(new CacheKey(round), () -> ofReader(" AND r.id = :round")
                         .param("round", round)
                         .query(DecisionRows.ROW)
                         .optional())

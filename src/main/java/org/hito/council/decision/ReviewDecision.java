@@ -18,10 +18,10 @@ import org.hito.council.body.Bodies;
 import org.hito.initiative.Team;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /**
@@ -45,7 +45,7 @@ public class ReviewDecision
     private final DecisionReviewReminders reviews;
     private final CommunityCalendar calendar;
     private final DecisionAuditWriter auditLog;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final JdbcClient jdbc;
     private final Clock clock;
 
@@ -56,7 +56,7 @@ public class ReviewDecision
             DecisionReviewReminders reviews,
             CommunityCalendar calendar,
             DecisionAuditWriter auditLog,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             JdbcClient jdbc,
             Clock clock) {
         this.register = register;
@@ -65,14 +65,14 @@ public class ReviewDecision
         this.reviews = reviews;
         this.calendar = calendar;
         this.auditLog = auditLog;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.jdbc = jdbc;
         this.clock = clock;
     }
 
     /** Loads the current user's roles for these decisions. */
     public Reviewer reviewer(Collection<Decision> decisions) {
-        UUID person = currentActor.person();
+        UUID person = currentUser.person();
         return new Reviewer(
                 bodies.chairedBy(person),
                 team
@@ -128,7 +128,7 @@ public class ReviewDecision
     @Override
     public Permission precondition(DecisionContext context) {
         return Permission.granted()
-                .unless(context.decision().superseded(), () -> new StateMoved("problem.decision-superseded"));
+                .unless(context.decision().superseded(), () -> new StateConflict("problem.decision-superseded"));
     }
 
     @Override
@@ -139,7 +139,7 @@ public class ReviewDecision
         Decision decision = context.decision();
         UUID round = decision.id();
         if (due == null && (decision.review() == null || decision.review().due() == null)) {
-            throw new StateMoved("problem.no-review-planned");
+            throw new StateConflict("problem.no-review-planned");
         }
         jdbc.sql(
                         """
@@ -150,7 +150,7 @@ public class ReviewDecision
                 .param(round)
                 .param(due)
                 .param(grounds)
-                .param(currentActor.person())
+                .param(currentUser.person())
                 .param(Timestamp.from(clock.instant()))
                 .update();
         auditLog.reviewed(decision, due, grounds);

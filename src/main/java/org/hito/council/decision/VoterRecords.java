@@ -13,7 +13,7 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.AuditedRows;
 import org.hito.council.round.CouncilAuditWriter;
-import org.hito.platform.PastMoment;
+import org.hito.platform.AsOfTime;
 import org.springframework.stereotype.Component;
 
 /**
@@ -41,7 +41,7 @@ class VoterRecords implements RecordDeclaration {
 
     /** If a voter was renamed later, the name at the time of the vote is the old name in the first rename after it. */
     private List<Comparison> comparisons() {
-        return PastMoment.read() != null
+        return AsOfTime.read() != null
                 ? List.of()
                 : List.of(new Comparison(
                                 "ballot",

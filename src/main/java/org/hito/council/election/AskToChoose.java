@@ -19,11 +19,11 @@ import org.hito.council.round.RoundList;
 import org.hito.council.session.SessionAccess;
 import org.hito.identity.PersonView;
 import org.hito.platform.BadInput;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Ids;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
@@ -53,7 +53,7 @@ public class AskToChoose
     private final SessionAccess access;
     private final OpenItem openItem;
     private final PutToVote putToVote;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final ChoiceForms forms;
     private final RoundList rounds;
     private final RoundAccess roundAccess;
@@ -63,7 +63,7 @@ public class AskToChoose
             SessionAccess access,
             OpenItem openItem,
             PutToVote putToVote,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             ChoiceForms forms,
             RoundList rounds,
             RoundAccess roundAccess) {
@@ -71,7 +71,7 @@ public class AskToChoose
         this.access = access;
         this.openItem = openItem;
         this.putToVote = putToVote;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.forms = forms;
         this.rounds = rounds;
         this.roundAccess = roundAccess;
@@ -121,10 +121,10 @@ public class AskToChoose
         boolean inWriting = form.way() == AskToChooseForm.Way.WRITING;
         boolean secret = form.ballot() == AskToChooseForm.BallotKind.SECRET;
         if (inWriting && !body.rule().choicesInWriting()) {
-            throw new StateMoved("problem.choice-not-in-writing");
+            throw new StateConflict("problem.choice-not-in-writing");
         }
         if (secret && !body.rule().secretBallot()) {
-            throw new StateMoved("problem.secret-not-allowed");
+            throw new StateConflict("problem.secret-not-allowed");
         }
         Question question = new Question(
                 body.id(),
@@ -168,13 +168,13 @@ public class AskToChoose
      * should not lose their vote.
      */
     private UUID submitter(UUID body) {
-        UUID me = currentActor.person();
+        UUID me = currentUser.person();
         List<UUID> free = access.secretaries(body).stream()
                 .map(PersonView::id)
                 .filter(it -> bodies.seats(body).stream().noneMatch(seat -> seat.heldBy(it) || seat.hasSubstitute(it)))
                 .toList();
         return free.contains(me)
                 ? me
-                : free.stream().findFirst().orElseThrow(() -> new StateMoved("problem.no-secretary"));
+                : free.stream().findFirst().orElseThrow(() -> new StateConflict("problem.no-secretary"));
     }
 }

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.hito.platform.SearchWords;
+import org.hito.platform.SearchPatterns;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Component;
@@ -84,11 +84,11 @@ public class ItemSearchPrefilter {
     }
 
     private Candidates in(SearchColumns searchColumns, String typed) {
-        List<String> words = SearchWords.telling(typed);
+        List<String> words = SearchPatterns.mostSelective(typed);
         if (words.isEmpty()) {
             return Candidates.ALL;
         }
-        boolean indexed = SearchWords.isIndexed(words.get(0));
+        boolean indexed = SearchPatterns.isIndexed(words.get(0));
         Optional<List<UUID>> few = indexed ? few(of(searchColumns.gathered, words, 0), words) : Optional.empty();
         if (few.isEmpty() && (!indexed || words.size() > 1)) {
             few = few(withAll(searchColumns, words), words);
@@ -107,8 +107,8 @@ public class ItemSearchPrefilter {
     private static String of(String sql, List<String> words, int n) {
         return sql.formatted(
                 n,
-                SearchWords.against("n.search_text", words.get(n)),
-                SearchWords.against(SearchWords.plainSql("text"), words.get(n)));
+                SearchPatterns.columnFor("n.search_text", words.get(n)),
+                SearchPatterns.columnFor(SearchPatterns.plainSql("text"), words.get(n)));
     }
 
     /** A matter counts once per column that has the term, so that the query can stop early. */

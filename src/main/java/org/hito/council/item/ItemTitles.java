@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.hito.platform.SearchWords;
+import org.hito.platform.SearchPatterns;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
@@ -112,7 +112,7 @@ public class ItemTitles {
 
     private static Stream<String> having(String word, List<String> read, List<String> kept) {
         return IntStream.range(0, read.size())
-                .filter(it -> SearchWords.whole(read.get(it)).contains(word))
+                .filter(it -> SearchPatterns.plainFullText(read.get(it)).contains(word))
                 .mapToObj(kept::get);
     }
 

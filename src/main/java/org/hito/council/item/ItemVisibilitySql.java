@@ -8,7 +8,7 @@ import org.hito.identity.Role;
 import org.hito.initiative.Exclusion;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Team;
-import org.hito.platform.ReadOnce;
+import org.hito.platform.RequestCache;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Component;
@@ -121,7 +121,7 @@ public class ItemVisibilitySql {
     }
 
     private boolean related(UUID person, UUID[] bodies) {
-        return ReadOnce.read(new RelatedOf(person), () -> jdbc.sql(RELATED)
+        return RequestCache.read(new RelatedOf(person), () -> jdbc.sql(RELATED)
                 .param("person", person)
                 .param("bodies", bodies)
                 .query(Boolean.class)

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.platform.NotFound;
-import org.hito.platform.StoredWord;
+import org.hito.platform.StoredEnum;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -118,7 +118,7 @@ class ActionItemTable {
                         row.getDate("due").toLocalDate()),
                 row.getObject("asked", UUID.class),
                 row.getTimestamp("agreed_at").toInstant(),
-                StoredWord.of(AgreedStatus.class, row.getString("status")),
+                StoredEnum.of(AgreedStatus.class, row.getString("status")),
                 outcome(row));
     }
 

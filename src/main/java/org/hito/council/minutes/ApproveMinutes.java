@@ -11,10 +11,10 @@ import org.hito.council.body.Bodies;
 import org.hito.council.body.Position;
 import org.hito.council.round.SessionLookup;
 import org.hito.council.round.SessionPresence;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.core.annotation.Order;
 import org.springframework.transaction.annotation.Propagation;
@@ -42,7 +42,7 @@ public class ApproveMinutes implements ButtonCommand<MinutesContext, None> {
     private final Bodies bodies;
     private final MinutesAuditWriter auditLog;
     private final ApplicationEventPublisher events;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final Clock clock;
     private final MinutesDraftService desk;
     private final SessionLookup rooms;
@@ -53,7 +53,7 @@ public class ApproveMinutes implements ButtonCommand<MinutesContext, None> {
             Bodies bodies,
             MinutesAuditWriter auditLog,
             ApplicationEventPublisher events,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             Clock clock,
             MinutesDraftService desk,
             SessionLookup rooms) {
@@ -62,7 +62,7 @@ public class ApproveMinutes implements ButtonCommand<MinutesContext, None> {
         this.bodies = bodies;
         this.auditLog = auditLog;
         this.events = events;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.clock = clock;
         this.desk = desk;
         this.rooms = rooms;
@@ -82,9 +82,9 @@ public class ApproveMinutes implements ButtonCommand<MinutesContext, None> {
     public None execute(MinutesContext context) {
         String read = context.target().parameter("digest");
         if (read != null && !read.equals(context.minutes().digest())) {
-            throw StateMoved.slip("problem.minutes-reworded");
+            throw StateConflict.harmless("problem.minutes-reworded");
         }
-        approve(context.minutes(), new Minutes.Approval(currentActor.person(), clock.instant(), null));
+        approve(context.minutes(), new Minutes.Approval(currentUser.person(), clock.instant(), null));
         return None.NONE;
     }
 

@@ -6,7 +6,7 @@ import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.springframework.core.annotation.Order;
 
 /** A member or attendee comments on a point of a draft during the comment period. */
@@ -47,7 +47,7 @@ public class CommentOnDraft implements InputCommand<MinutesContext, DraftComment
     public Permission precondition(MinutesContext context) {
         Minutes minutes = context.minutes();
         Permission open = context.statusIs(MinutesStatus.DRAFT)
-                .unless(!desk.acceptsComments(minutes), () -> new StateMoved("problem.minutes-not-in-comments"));
+                .unless(!desk.acceptsComments(minutes), () -> new StateConflict("problem.minutes-not-in-comments"));
         return open.unless(
                 open.isGranted()
                         && !readers.of(minutes).contains(context.standing().person()),

@@ -3,7 +3,7 @@ package org.hito.council.minutes;
 import java.util.List;
 import java.util.Map;
 import org.hito.command.Commands;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.workflow.task.AwaitedAct;
 import org.hito.workflow.task.AwaitedActs;
 import org.springframework.stereotype.Component;
@@ -14,26 +14,26 @@ class CommentsPendingActions implements AwaitedActs {
 
     private final CommentTable table;
     private final MinutesList list;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final MinutesContext.Loader contexts;
     private final Commands commands;
 
     CommentsPendingActions(
             CommentTable table,
             MinutesList list,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             MinutesContext.Loader contexts,
             Commands commands) {
         this.table = table;
         this.list = list;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.contexts = contexts;
         this.commands = commands;
     }
 
     @Override
     public List<AwaitedAct> mine() {
-        return table.unanswered(currentActor.person()).stream()
+        return table.unanswered(currentUser.person()).stream()
                 .flatMap(it -> list.find(it.minutes()).stream()
                         .filter(minutes -> commands.permits(EditMinutesPoint.class, contexts.of(minutes)))
                         .map(minutes -> line(minutes, it.comments())))

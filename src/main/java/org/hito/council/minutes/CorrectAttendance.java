@@ -18,7 +18,7 @@ import org.hito.council.session.Attendees;
 import org.hito.council.session.SessionReader;
 import org.hito.platform.Ids;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 
 /** The chair or the secretary corrects one seat's attendance in draft minutes. The text that they have written is kept. */
 @CommandRoute(
@@ -72,7 +72,7 @@ public class CorrectAttendance
     @Override
     public Permission precondition(MinutesContext context) {
         return desk.editable(context)
-                .unless(context.minutes().session() == null, () -> new StateMoved("problem.minutes-without-session"));
+                .unless(context.minutes().session() == null, () -> new StateConflict("problem.minutes-without-session"));
     }
 
     @Override

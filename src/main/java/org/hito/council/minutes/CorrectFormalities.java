@@ -15,7 +15,7 @@ import org.hito.council.session.Formalities;
 import org.hito.council.session.SessionFormalities;
 import org.hito.council.session.SessionType;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 
 /** The chair or the secretary corrects the type of session or the approval of its agenda in draft minutes. */
 @CommandRoute(
@@ -61,7 +61,7 @@ public class CorrectFormalities
     @Override
     public Permission precondition(MinutesContext context) {
         return desk.editable(context)
-                .unless(context.minutes().session() == null, () -> new StateMoved("problem.minutes-without-agenda"));
+                .unless(context.minutes().session() == null, () -> new StateConflict("problem.minutes-without-agenda"));
     }
 
     @Override

@@ -16,7 +16,7 @@ import org.hito.council.minutes.MinutesText.Part;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.MessageSource;
 import org.springframework.core.annotation.Order;
@@ -78,7 +78,7 @@ public class CorrectMinutes implements InputCommand<MinutesContext, MinutesCorre
         return Permission.granted()
                 .unless(
                         context.minutes().status() != MinutesStatus.SIGNED,
-                        () -> new StateMoved("problem.minutes-not-signed"));
+                        () -> new StateConflict("problem.minutes-not-signed"));
     }
 
     @Override

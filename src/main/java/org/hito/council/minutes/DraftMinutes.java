@@ -15,7 +15,7 @@ import org.hito.council.session.SessionClosed;
 import org.hito.council.session.SessionReader;
 import org.hito.council.session.SessionSeat;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.MessageSource;
@@ -134,7 +134,7 @@ public class DraftMinutes {
                         .map(Seat::holder)
                         .filter(Objects::nonNull)
                         .findFirst())
-                .orElseThrow(() -> new StateMoved("problem.minutes-without-chair"));
+                .orElseThrow(() -> new StateConflict("problem.minutes-without-chair"));
     }
 
     private static @Nullable UUID occupant(SessionSeat seat) {

@@ -29,7 +29,7 @@ import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.MessageSource;
@@ -100,8 +100,8 @@ public class DraftWrittenVoteMinutes implements InputCommand<Round, WrittenVoteM
         return Permission.granted()
                 .unless(
                         round.call().inSession() || round.end().status() != RoundStatus.CLOSED,
-                        () -> new StateMoved("problem.vote-not-written"))
-                .unless(votes.hasMinutes(round.id()), () -> StateMoved.slip("problem.vote-told"));
+                        () -> new StateConflict("problem.vote-not-written"))
+                .unless(votes.hasMinutes(round.id()), () -> StateConflict.harmless("problem.vote-told"));
     }
 
     @Override
@@ -109,7 +109,7 @@ public class DraftWrittenVoteMinutes implements InputCommand<Round, WrittenVoteM
         check.validate();
         UUID chair = chair(round);
         if (chair == null) {
-            throw new StateMoved("problem.minutes-without-chair");
+            throw new StateConflict("problem.minutes-without-chair");
         }
         UUID secretary = secretary(round, chair, input.secretary());
         MinutesSources sources = gather.of(asSession(round, chair, secretary));

@@ -21,10 +21,10 @@ import org.hito.form.FieldError;
 import org.hito.form.FormOption;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Ids;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
@@ -71,7 +71,7 @@ public class EditMinutesPoint
     private final JsonMapper json;
     private final MinutesContext.Loader loader;
     private final PointComments comments;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final Clock clock;
     private final Bodies bodies;
     private final RecusedMembers recused;
@@ -86,7 +86,7 @@ public class EditMinutesPoint
             JsonMapper json,
             MinutesContext.Loader loader,
             PointComments comments,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             Clock clock,
             Bodies bodies,
             RecusedMembers recused) {
@@ -99,7 +99,7 @@ public class EditMinutesPoint
         this.json = json;
         this.loader = loader;
         this.comments = comments;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.clock = clock;
         this.bodies = bodies;
         this.recused = recused;
@@ -229,7 +229,7 @@ public class EditMinutesPoint
             String author = accounts.find(last.by())
                     .map(PersonView::displayName)
                     .orElse(last.by().toString());
-            throw StateMoved.slip("problem.point-worded-meanwhile", author);
+            throw StateConflict.harmless("problem.point-worded-meanwhile", author);
         }
         save(context.minutes(), point, form);
         forEachWording(point, input.form()).forEach(drafts::drop);
@@ -268,7 +268,7 @@ public class EditMinutesPoint
                         title,
                         discussed,
                         recommendations,
-                        currentActor.person(),
+                        currentUser.person(),
                         clock.instant()));
         desk.rebuild(
                 minutes,

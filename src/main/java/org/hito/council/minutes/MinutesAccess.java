@@ -17,7 +17,7 @@ import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.platform.NotFound;
-import org.hito.platform.past.Past;
+import org.hito.platform.past.AsOfReader;
 import org.springframework.stereotype.Component;
 
 /**
@@ -33,7 +33,7 @@ public class MinutesAccess {
     private final InitiativeAccess access;
     private final SessionAccess sessions;
     private final People people;
-    private final Past past;
+    private final AsOfReader asOfReader;
     private final SessionReader records;
 
     MinutesAccess(
@@ -42,9 +42,9 @@ public class MinutesAccess {
             InitiativeAccess access,
             SessionAccess sessions,
             People people,
-            Past past,
+            AsOfReader asOfReader,
             SessionReader records) {
-        this.past = past;
+        this.asOfReader = asOfReader;
         this.table = table;
         this.bodies = bodies;
         this.access = access;
@@ -54,7 +54,7 @@ public class MinutesAccess {
     }
 
     public Minutes visible(UUID id) {
-        return past.there("council_minutes", "id", id, () -> past.ifOpenNow(() -> requireVisible(load(id))));
+        return asOfReader.readExisting("council_minutes", "id", id, () -> asOfReader.ifReadableNow(() -> requireVisible(load(id))));
     }
 
     private Minutes load(UUID id) {

@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import org.hito.platform.ReadOnce;
+import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -58,7 +58,7 @@ class MinutesApprovalTable {
 
     /** The session that has the minutes on its agenda and has not decided on them. */
     Optional<ScheduledApproval> scheduledApproval(UUID minutes) {
-        return ReadOnce.read(new ScheduledApprovalKey(minutes), () -> jdbc.sql(
+        return RequestCache.read(new ScheduledApprovalKey(minutes), () -> jdbc.sql(
                         """
                         SELECT s.planned, p.status = 'OPEN' AS voting FROM council_minutes_point m
                         JOIN council_session_point p ON p.item = m.item AND p.status IN ('WAITING', 'OPEN')

@@ -5,7 +5,7 @@ import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -23,16 +23,16 @@ class MinutesAuditWriter {
     static final String SIGNERS_CHANGED = "council.minutes-signers-changed";
 
     private final AuditLog auditLog;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
 
-    MinutesAuditWriter(AuditLog auditLog, CurrentActor currentActor) {
+    MinutesAuditWriter(AuditLog auditLog, CurrentUser currentUser) {
         this.auditLog = auditLog;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
     }
 
     /** Minutes are generated, so the entry's author is the process. */
     void drafted(Minutes minutes, String digestOfCopy) {
-        currentActor.asProcess(() -> {
+        currentUser.asProcess(() -> {
             auditLog.record(of(minutes, DRAFTED)
                     .with("session", text(minutes.session()))
                     .with("digest", minutes.digest())

@@ -4,7 +4,7 @@ import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.springframework.stereotype.Component;
 
 /**
@@ -26,7 +26,7 @@ public record MinutesContext(Minutes minutes, MinutesSignerRoles standing, Targe
 
     Permission statusIs(MinutesStatus required) {
         return Permission.granted()
-                .unless(minutes.status() != required, () -> new StateMoved("problem.minutes-are." + minutes.status()));
+                .unless(minutes.status() != required, () -> new StateConflict("problem.minutes-are." + minutes.status()));
     }
 
     @Component

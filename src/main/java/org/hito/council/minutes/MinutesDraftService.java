@@ -11,8 +11,8 @@ import org.hito.council.minutes.MinutesText.Part;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
-import org.hito.platform.web.Moments;
+import org.hito.platform.StateConflict;
+import org.hito.platform.web.DateFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
@@ -31,7 +31,7 @@ public class MinutesDraftService {
     private final RewordMinutes reword;
     private final MinutesOnAgenda session;
     private final CommunityCalendar calendar;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
 
     MinutesDraftService(
             MinutesAccess access,
@@ -44,7 +44,7 @@ public class MinutesDraftService {
             RewordMinutes reword,
             MinutesOnAgenda session,
             CommunityCalendar calendar,
-            Moments moments) {
+            DateFormatter dateFormatter) {
         this.access = access;
         this.table = table;
         this.comments = comments;
@@ -55,7 +55,7 @@ public class MinutesDraftService {
         this.reword = reword;
         this.session = session;
         this.calendar = calendar;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
     }
 
     /** Whether the text of the minutes can still be changed. */
@@ -63,7 +63,7 @@ public class MinutesDraftService {
         Minutes minutes = context.minutes();
         Permission draft = context.statusIs(MinutesStatus.DRAFT);
         return draft.isGranted()
-                ? draft.unless(!table.has(minutes.id()), () -> new StateMoved("problem.minutes-without-words"))
+                ? draft.unless(!table.has(minutes.id()), () -> new StateConflict("problem.minutes-without-words"))
                         .and(session.wording(minutes))
                 : draft;
     }
@@ -112,8 +112,8 @@ public class MinutesDraftService {
                         sharing(minutes)
                                 .map(CommentPeriod::until)
                                 .filter(it -> meeting ? it.isAfter(calendar.today()) : !calendar.past(it)),
-                        it -> new StateMoved("problem.minutes-in-comments", moments.day(it)))
-                .unless(comments.hasUnanswered(minutes.id()), () -> new StateMoved("problem.minutes-unattended"));
+                        it -> new StateConflict("problem.minutes-in-comments", dateFormatter.day(it)))
+                .unless(comments.hasUnanswered(minutes.id()), () -> new StateConflict("problem.minutes-unattended"));
     }
 
     /** Returns the members' comments, oldest first. */

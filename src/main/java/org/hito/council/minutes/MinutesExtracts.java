@@ -13,10 +13,10 @@ import org.hito.council.round.RoundList;
 import org.hito.council.session.SessionReader;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Team;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
-import org.hito.platform.PastMoment;
+import org.hito.platform.AsOfTime;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -39,7 +39,7 @@ public class MinutesExtracts {
     private final RoundList rounds;
     private final Initiatives initiatives;
     private final Team team;
-    private final CurrentActor actor;
+    private final CurrentUser currentUser;
 
     MinutesExtracts(
             MinutesTable table,
@@ -49,7 +49,7 @@ public class MinutesExtracts {
             RoundList rounds,
             Initiatives initiatives,
             Team team,
-            CurrentActor actor) {
+            CurrentUser currentUser) {
         this.table = table;
         this.access = access;
         this.paper = paper;
@@ -57,7 +57,7 @@ public class MinutesExtracts {
         this.rounds = rounds;
         this.initiatives = initiatives;
         this.team = team;
-        this.actor = actor;
+        this.currentUser = currentUser;
     }
 
     /** The initiatives that have an extract. Additional minutes are free text, so they have none. */
@@ -77,10 +77,10 @@ public class MinutesExtracts {
     public MinutesFile read(UUID id, UUID initiative, String language) {
         Minutes minutes = table.find(id)
                 .filter(it -> it.status() == MinutesStatus.SIGNED)
-                .filter(it -> team.has(initiative, actor.person()) || access.sees(it))
+                .filter(it -> team.has(initiative, currentUser.person()) || access.sees(it))
                 .orElseThrow(MinutesExtracts::unknown);
         List<Point> points = points(minutes, initiative);
-        if (recused(points).test(actor.person())) {
+        if (recused(points).test(currentUser.person())) {
             throw new NotAllowed("problem.recused");
         }
         return print(minutes, initiative, points, language);
@@ -93,8 +93,8 @@ public class MinutesExtracts {
 
     /** The path of the extract that records a vote, or null unless it exists and the current user is on the team. */
     public @Nullable String path(UUID round) {
-        return PastMoment.read() == null
-                ? table.extractPath(round, actor.person()).orElse(null)
+        return AsOfTime.read() == null
+                ? table.extractPath(round, currentUser.person()).orElse(null)
                 : null;
     }
 

@@ -5,7 +5,7 @@ import java.util.UUID;
 import org.hito.command.Commands;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
-import org.hito.platform.PastMoment;
+import org.hito.platform.AsOfTime;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -35,7 +35,7 @@ public class MinutesOfVote {
 
     /** Counts the body's written votes for which the user can have minutes generated. Returns 0 when a past date is shown. */
     public long countWithoutMinutes(UUID body) {
-        if (PastMoment.read() != null) {
+        if (AsOfTime.read() != null) {
             return 0;
         }
         return votes.waiting().stream()

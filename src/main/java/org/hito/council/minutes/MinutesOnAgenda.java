@@ -2,8 +2,8 @@ package org.hito.council.minutes;
 
 import java.util.Optional;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
-import org.hito.platform.web.Moments;
+import org.hito.platform.StateConflict;
+import org.hito.platform.web.DateFormatter;
 import org.springframework.stereotype.Component;
 
 /** Protects minutes that are on an agenda: only the body may approve them, and their text is frozen while it votes. */
@@ -11,11 +11,11 @@ import org.springframework.stereotype.Component;
 class MinutesOnAgenda {
 
     private final MinutesApprovalTable points;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
 
-    MinutesOnAgenda(MinutesApprovalTable points, Moments moments) {
+    MinutesOnAgenda(MinutesApprovalTable points, DateFormatter dateFormatter) {
         this.points = points;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
     }
 
     /** Whether the minutes are on the agenda of a session that has not reached them. */
@@ -26,7 +26,7 @@ class MinutesOnAgenda {
     /** Whether the person who chaired may approve the minutes alone. */
     Permission alone(Minutes minutes) {
         return Permission.granted()
-                .unless(ahead(minutes), it -> new StateMoved("problem.minutes-on-agenda", moments.day(it.planned())));
+                .unless(ahead(minutes), it -> new StateConflict("problem.minutes-on-agenda", dateFormatter.day(it.planned())));
     }
 
     /** Whether the text may be changed. It may not while the body votes on it. */
@@ -34,7 +34,7 @@ class MinutesOnAgenda {
         return Permission.granted()
                 .unless(
                         ahead(minutes).filter(MinutesApprovalTable.ScheduledApproval::voting),
-                        it -> new StateMoved("problem.minutes-voted-on"));
+                        it -> new StateConflict("problem.minutes-voted-on"));
     }
 
     private Optional<MinutesApprovalTable.ScheduledApproval> ahead(Minutes minutes) {

@@ -11,7 +11,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.platform.NotFound;
 import org.hito.platform.Rows;
-import org.hito.platform.StoredWord;
+import org.hito.platform.StoredEnum;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -231,7 +231,7 @@ class MinutesTable {
                 text.en(),
                 row.getString("digest"),
                 row.getTimestamp("drafted_at").toInstant(),
-                StoredWord.of(MinutesStatus.class, row.getString("status")),
+                StoredEnum.of(MinutesStatus.class, row.getString("status")),
                 approval(row),
                 signatures.getOrDefault(id, List.of()),
                 corrections.getOrDefault(id, List.of()),

@@ -5,9 +5,9 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -17,20 +17,20 @@ public class ReportActionItem {
 
     private final ActionItemTable table;
     private final ActionItemAuditWriter auditLog;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final Clock clock;
 
-    ReportActionItem(ActionItemTable table, ActionItemAuditWriter auditLog, CurrentActor currentActor, Clock clock) {
+    ReportActionItem(ActionItemTable table, ActionItemAuditWriter auditLog, CurrentUser currentUser, Clock clock) {
         this.table = table;
         this.auditLog = auditLog;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.clock = clock;
     }
 
     /** Checks only the status; the task list checks who the assignee is. */
     Permission permission(ActionItem task) {
         return Permission.granted()
-                .unless(task.status() != AgreedStatus.OPEN, () -> StateMoved.slip("problem.agreed-task-settled"));
+                .unless(task.status() != AgreedStatus.OPEN, () -> StateConflict.harmless("problem.agreed-task-settled"));
     }
 
     /** Loads an action item for its task, without an access check. */
@@ -49,7 +49,7 @@ public class ReportActionItem {
         permission(task).require();
         AgreedStatus status = done ? AgreedStatus.DONE : AgreedStatus.NOT_DONE;
         Instant now = clock.instant();
-        table.settle(id, status, new ActionItem.Outcome(told, currentActor.person(), now));
+        table.settle(id, status, new ActionItem.Outcome(told, currentUser.person(), now));
         auditLog.reported(task, status, told, now);
     }
 }

@@ -9,7 +9,7 @@ import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.Notices;
 import org.springframework.context.ApplicationEventPublisher;
@@ -39,7 +39,7 @@ public class ShareDraft implements InputCommand<MinutesContext, CommentPeriodReq
     private final Notices notices;
     private final ApplicationEventPublisher events;
     private final CommunityCalendar calendar;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final Clock clock;
 
     ShareDraft(
@@ -50,7 +50,7 @@ public class ShareDraft implements InputCommand<MinutesContext, CommentPeriodReq
             Notices notices,
             ApplicationEventPublisher events,
             CommunityCalendar calendar,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             Clock clock) {
         this.desk = desk;
         this.table = table;
@@ -59,7 +59,7 @@ public class ShareDraft implements InputCommand<MinutesContext, CommentPeriodReq
         this.notices = notices;
         this.events = events;
         this.calendar = calendar;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.clock = clock;
     }
 
@@ -79,10 +79,10 @@ public class ShareDraft implements InputCommand<MinutesContext, CommentPeriodReq
         check.validate();
         Minutes minutes = context.minutes();
         UUID id = minutes.id();
-        table.share(new CommentPeriod(id, until, currentActor.person(), clock.instant()));
+        table.share(new CommentPeriod(id, until, currentUser.person(), clock.instant()));
         auditLog.shared(minutes, until);
         List<String> keys = readers.of(minutes).stream()
-                .filter(it -> !it.equals(currentActor.person()))
+                .filter(it -> !it.equals(currentUser.person()))
                 .map(it -> Notices.key("owner", it))
                 .sorted()
                 .toList();

@@ -13,10 +13,10 @@ import org.hito.command.Target;
 import org.hito.identity.PasswordConfirmation;
 import org.hito.identity.IdentityCheck;
 import org.hito.identity.IdentityChecks;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.platform.idempotency.Idempotency;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -50,7 +50,7 @@ public class SignMinutes implements InputCommand<MinutesContext, MinutesSignatur
     private final CloseMinutes close;
     private final PasswordConfirmation password;
     private final TransactionTemplate transaction;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final Clock clock;
     private final MinutesContext.Loader loader;
     private final IdentityChecks checks;
@@ -62,7 +62,7 @@ public class SignMinutes implements InputCommand<MinutesContext, MinutesSignatur
             CloseMinutes close,
             PasswordConfirmation password,
             TransactionTemplate transaction,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             Clock clock,
             MinutesContext.Loader loader,
             IdentityChecks checks,
@@ -72,7 +72,7 @@ public class SignMinutes implements InputCommand<MinutesContext, MinutesSignatur
         this.close = close;
         this.password = password;
         this.transaction = transaction;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.clock = clock;
         this.loader = loader;
         this.checks = checks;
@@ -101,7 +101,7 @@ public class SignMinutes implements InputCommand<MinutesContext, MinutesSignatur
         return context.statusIs(MinutesStatus.APPROVED)
                 .unless(
                         context.standing().unsignedRole(context.minutes()).isEmpty(),
-                        () -> StateMoved.slip("problem.minutes-signed-already"));
+                        () -> StateConflict.harmless("problem.minutes-signed-already"));
     }
 
     @Override
@@ -113,7 +113,7 @@ public class SignMinutes implements InputCommand<MinutesContext, MinutesSignatur
         check.validate();
         IdentityCheck identity = byPassword
                 ? Idempotency.preparing(() -> checkPassword(context, typed))
-                : passed.orElseThrow(() -> StateMoved.slip("problem.identity-check-needed"));
+                : passed.orElseThrow(() -> StateConflict.harmless("problem.identity-check-needed"));
         transaction.executeWithoutResult(status -> sign(loader.lock(context.target()), statement, identity));
         checks.consume();
         return None.NONE;
@@ -140,7 +140,7 @@ public class SignMinutes implements InputCommand<MinutesContext, MinutesSignatur
         UUID id = minutes.id();
         SignsAs as = context.standing().unsignedRole(minutes).orElseThrow();
         Minutes.Signature signature =
-                new Minutes.Signature(as, currentActor.person(), statement, clock.instant(), identity);
+                new Minutes.Signature(as, currentUser.person(), statement, clock.instant(), identity);
         table.sign(id, signature);
         auditLog.signed(minutes, signature);
         if (minutes.signatures().size() + 1 == SignsAs.values().length) {

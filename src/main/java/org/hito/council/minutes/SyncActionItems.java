@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.workflow.engine.Processes;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -24,14 +24,14 @@ public class SyncActionItems {
     private final ActionItemTable table;
     private final ActionItemAuditWriter auditLog;
     private final Processes processes;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final Clock clock;
 
-    SyncActionItems(ActionItemTable table, ActionItemAuditWriter auditLog, Processes processes, CurrentActor currentActor, Clock clock) {
+    SyncActionItems(ActionItemTable table, ActionItemAuditWriter auditLog, Processes processes, CurrentUser currentUser, Clock clock) {
         this.table = table;
         this.auditLog = auditLog;
         this.processes = processes;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.clock = clock;
     }
 
@@ -74,7 +74,7 @@ public class SyncActionItems {
 
     private void drop(ActionItem task) {
         Instant now = clock.instant();
-        table.settle(task.id(), AgreedStatus.DROPPED, new ActionItem.Outcome(null, currentActor.person(), now));
+        table.settle(task.id(), AgreedStatus.DROPPED, new ActionItem.Outcome(null, currentUser.person(), now));
         auditLog.dropped(task, now);
         processes.tell("council.agreed-task-dropped", PROCESS, task.id().toString(), Map.of());
     }

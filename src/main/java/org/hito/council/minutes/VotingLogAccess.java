@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.hito.council.minutes.MinutesText.Part;
 import org.hito.council.round.RoundAccess;
-import org.hito.platform.past.Past;
+import org.hito.platform.past.AsOfReader;
 import org.springframework.context.MessageSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -34,13 +34,13 @@ public class VotingLogAccess {
 
     private final JdbcClient jdbc;
     private final RoundAccess rounds;
-    private final Past past;
+    private final AsOfReader asOfReader;
     private final MessageSource texts;
 
-    VotingLogAccess(JdbcClient jdbc, RoundAccess rounds, Past past, MessageSource texts) {
+    VotingLogAccess(JdbcClient jdbc, RoundAccess rounds, AsOfReader asOfReader, MessageSource texts) {
         this.jdbc = jdbc;
         this.rounds = rounds;
-        this.past = past;
+        this.asOfReader = asOfReader;
         this.texts = texts;
     }
 
@@ -78,7 +78,7 @@ public class VotingLogAccess {
         if (minutes.spanish().annex().isEmpty()) {
             return Set.of();
         }
-        return past.now(() -> {
+        return asOfReader.now(() -> {
             List<UUID> items = jdbc.sql(ITEMS)
                     .param("session", minutes.session())
                     .param("round", minutes.round())

@@ -13,12 +13,12 @@ import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.council.round.RoundAccess;
 import org.hito.initiative.Initiatives;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Ids;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 
 /** The director of the initiative answers a question. The answer is final, so that all members vote on the same one. */
 @CommandRoute(
@@ -37,7 +37,7 @@ public class AnswerQuestion
     private final QuestionTable table;
     private final RoundAccess access;
     private final Initiatives initiatives;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final AuditLog auditLog;
     private final Clock clock;
     private final QuestionsOfItem questions;
@@ -46,14 +46,14 @@ public class AnswerQuestion
             QuestionTable table,
             RoundAccess access,
             Initiatives initiatives,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             AuditLog auditLog,
             Clock clock,
             QuestionsOfItem questions) {
         this.table = table;
         this.access = access;
         this.initiatives = initiatives;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.auditLog = auditLog;
         this.clock = clock;
         this.questions = questions;
@@ -77,21 +77,21 @@ public class AnswerQuestion
     public Permission permission(QuestionContext context) {
         UUID initiative = context.item().initiative();
         boolean directs = initiative != null
-                && currentActor.person().equals(initiatives.get(initiative).director());
+                && currentUser.person().equals(initiatives.get(initiative).director());
         return Permission.granted().unless(!directs, () -> new NotAllowed("problem.director-answers"));
     }
 
     @Override
     public Permission precondition(QuestionContext context) {
         return Permission.granted()
-                .unless(context.question().answer() != null, () -> StateMoved.slip("problem.question-answered"));
+                .unless(context.question().answer() != null, () -> StateConflict.harmless("problem.question-answered"));
     }
 
     @Override
     public QuestionContext execute(QuestionContext context, QuestionTextRequest input, InputCheck check) {
         String answer = input.validate(check);
         Instant now = clock.instant();
-        table.answer(context.question().id(), currentActor.person(), now, answer);
+        table.answer(context.question().id(), currentUser.person(), now, answer);
         auditLog.record(AskDirector.entry(context.item(), "council.question-answered", context.question())
                 .with("text", answer)
                 .with(AskDirector.AT, now.toString()));

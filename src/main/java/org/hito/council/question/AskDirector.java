@@ -14,7 +14,7 @@ import org.hito.council.item.Item;
 import org.hito.council.round.RoundContext;
 import org.hito.council.round.RoundPermissions;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 
 /** A member who may vote on an initiative's item asks its director a question, while the vote is open or adjourned. */
 @CommandRoute(
@@ -46,7 +46,7 @@ public class AskDirector
     @Override
     public Permission precondition(RoundContext context) {
         return context.whileVotingOrAdjourned()
-                .unless(context.round().item().initiative() == null, () -> new StateMoved("problem.nobody-answers"));
+                .unless(context.round().item().initiative() == null, () -> new StateConflict("problem.nobody-answers"));
     }
 
     @Override

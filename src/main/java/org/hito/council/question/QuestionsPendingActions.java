@@ -3,7 +3,7 @@ package org.hito.council.question;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.workflow.task.AwaitedAct;
 import org.hito.workflow.task.AwaitedActs;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -24,16 +24,16 @@ class QuestionsPendingActions implements AwaitedActs {
     private record Waiting(UUID round, String title, int questions) {}
 
     private final JdbcClient jdbc;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
 
-    QuestionsPendingActions(JdbcClient jdbc, CurrentActor currentActor) {
+    QuestionsPendingActions(JdbcClient jdbc, CurrentUser currentUser) {
         this.jdbc = jdbc;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
     }
 
     @Override
     public List<AwaitedAct> mine() {
-        return jdbc.sql(OPEN).param(currentActor.person()).query(Waiting.class).list().stream()
+        return jdbc.sql(OPEN).param(currentUser.person()).query(Waiting.class).list().stream()
                 .map(it -> new AwaitedAct(
                         "council.question.awaited",
                         Map.of("title", it.title(), "questions", String.valueOf(it.questions())),

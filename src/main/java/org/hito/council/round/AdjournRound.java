@@ -8,7 +8,7 @@ import org.hito.command.None;
 import org.hito.command.ReasonAndDateRequest;
 import org.hito.council.item.Item;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.springframework.context.ApplicationEventPublisher;
 
 /** The chair adjourns an open round, until a date or until it is resumed. */
@@ -42,7 +42,7 @@ public class AdjournRound implements InputCommand<RoundContext, ReasonAndDateReq
     @Override
     public Permission precondition(RoundContext context) {
         return context.whileOpen()
-                .unless(context.round().isOver(context.reader().now()), () -> new StateMoved("problem.round-over"));
+                .unless(context.round().isOver(context.reader().now()), () -> new StateConflict("problem.round-over"));
     }
 
     @Override

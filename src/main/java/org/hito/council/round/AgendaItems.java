@@ -13,7 +13,7 @@ import org.hito.council.item.ItemDocument;
 import org.hito.council.rule.TieBreak;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.Rows;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -140,10 +140,10 @@ public class AgendaItems {
             return;
         }
         if (secret && !bodies.get(item.body()).rule().secretBallot()) {
-            throw new StateMoved("problem.secret-not-allowed");
+            throw new StateConflict("problem.secret-not-allowed");
         }
         if (secret && item.choice() != null && item.choice().tie() == TieBreak.CHAIR) {
-            throw new StateMoved("problem.secret-tie");
+            throw new StateConflict("problem.secret-tie");
         }
         jdbc.sql("UPDATE council_item SET secret = ? WHERE id = ?")
                 .params(secret, id)
@@ -231,7 +231,7 @@ public class AgendaItems {
                 events.publishEvent(new RoundAdjourned(round.id(), item.id(), item.initiative(), item.phase(), null));
                 token.roundClosed(item.id());
             } else {
-                throw new StateMoved("problem.item-not-waiting");
+                throw new StateConflict("problem.item-not-waiting");
             }
         }
     }

@@ -9,7 +9,7 @@ import org.hito.council.rule.Choice;
 import org.hito.council.rule.Vote;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
@@ -80,13 +80,13 @@ public class CastBallot {
         /** Rejects a yes-or-no ballot on a choice, and a choice on a yes-or-no matter. */
         void mustAnswer(@Nullable Choice choice) {
             if (choice == null && !chosen.isEmpty()) {
-                throw new StateMoved("problem.not-a-choice");
+                throw new StateConflict("problem.not-a-choice");
             }
             if (choice != null
                     && (!equals(choosing(chosen))
                             || chosen.size() > choice.places()
                             || !chosen.stream().allMatch(choice::has))) {
-                throw new StateMoved("problem.asks-to-choose");
+                throw new StateConflict("problem.asks-to-choose");
             }
         }
     }
@@ -102,7 +102,7 @@ public class CastBallot {
                         && round.call().inSession()
                         && !session.isPresent(
                                 round.id(), round.seatFor(person).orElseThrow().seat(), person),
-                () -> new StateMoved("problem.not-at-the-session"));
+                () -> new StateConflict("problem.not-at-the-session"));
     }
 
     /** Locks the round, checks the permission and casts the ballot. */

@@ -5,7 +5,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.springframework.stereotype.Component;
 
 /** Claims that another seat has a conflict of interest. Anyone who may {@link Recuse} may make such a claim. */
@@ -31,15 +31,15 @@ public class ClaimRecusal {
 
     private static Permission about(RollSeat seat, Round round, RoundPermissions reader) {
         return Permission.granted()
-                .unless(reader.person().equals(seat.holder()), () -> new StateMoved("problem.claim-on-own-seat"))
-                .unless(!seat.mayVote(), () -> new StateMoved("problem.seat-does-not-vote"))
+                .unless(reader.person().equals(seat.holder()), () -> new StateConflict("problem.claim-on-own-seat"))
+                .unless(!seat.mayVote(), () -> new StateConflict("problem.seat-does-not-vote"))
                 .unless(
                         seat.claims().stream().anyMatch(RecusalClaim::open),
-                        () -> StateMoved.slip("problem.claim-pending"))
+                        () -> StateConflict.harmless("problem.claim-pending"))
                 .unless(
                         RecusalArbiters.on(new RoundContext(round, reader), seat, reader.person())
                                 .isEmpty(),
-                        () -> new StateMoved("problem.nobody-can-rule"));
+                        () -> new StateConflict("problem.nobody-can-rule"));
     }
 
     void add(RoundContext context, UUID seatId, String grounds) {

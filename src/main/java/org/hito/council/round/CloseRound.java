@@ -13,7 +13,7 @@ import org.hito.command.ReasonRequest;
 import org.hito.council.rule.Outcome;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -67,7 +67,7 @@ public class CloseRound implements InputCommand<RoundContext, ReasonRequest, Non
     public Permission precondition(RoundContext context) {
         Round round = context.round();
         return context.whileOpen()
-                .unless(round.secret() && !round.call().inSession(), () -> new StateMoved("problem.secret-vote-runs"));
+                .unless(round.secret() && !round.call().inSession(), () -> new StateConflict("problem.secret-vote-runs"));
     }
 
     @Override

@@ -7,7 +7,7 @@ import org.hito.council.item.Item;
 import org.hito.council.round.CastBallot.BallotContent;
 import org.hito.council.rule.Outcome;
 import org.hito.council.rule.Tally;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.MessageSource;
@@ -24,7 +24,7 @@ public class EndRound {
     private final CouncilAuditWriter auditLog;
     private final ApplicationEventPublisher events;
     private final SessionLookup session;
-    private final CurrentActor actor;
+    private final CurrentUser currentUser;
     private final PhonedVotes phoned;
     private final MessageSource texts;
     private final WithdrawCandidates withdrawCandidates;
@@ -34,7 +34,7 @@ public class EndRound {
             CouncilAuditWriter auditLog,
             ApplicationEventPublisher events,
             SessionLookup session,
-            CurrentActor actor,
+            CurrentUser currentUser,
             PhonedVotes phoned,
             MessageSource texts,
             WithdrawCandidates withdrawCandidates) {
@@ -42,7 +42,7 @@ public class EndRound {
         this.auditLog = auditLog;
         this.events = events;
         this.session = session;
-        this.actor = actor;
+        this.currentUser = currentUser;
         this.phoned = phoned;
         this.texts = texts;
         this.withdrawCandidates = withdrawCandidates;
@@ -59,7 +59,7 @@ public class EndRound {
         if (tally.seats() > 0 && (!complete || session.hasHands(round.id()))) {
             return false;
         }
-        return actor.asProcess(() -> {
+        return currentUser.asProcess(() -> {
             close(round, waits ? EndedBy.ALL_PRESENT_VOTED : EndedBy.SETTLED, null, now);
             return true;
         });

@@ -5,7 +5,7 @@ import org.hito.command.CommandRoute;
 import org.hito.command.None;
 import org.hito.command.Redirect;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 
 /** A member who is present objects to an approval by consent, without giving reasons. The ordinary vote then goes on. */
 @CommandRoute(
@@ -34,14 +34,14 @@ public class ObjectToConsent implements ButtonCommand<RoundContext, None> {
     public Permission precondition(RoundContext context) {
         Round round = context.round();
         Permission proposed = context.whileVoting()
-                .unless(round.consentUntil() == null, () -> new StateMoved("problem.consent-not-asked"));
+                .unless(round.consentUntil() == null, () -> new StateConflict("problem.consent-not-asked"));
         return proposed.unless(
                 proposed.isGranted()
                         && !session.isPresent(
                                 round.id(),
                                 seat(context).seat(),
                                 context.reader().person()),
-                () -> new StateMoved("problem.not-at-the-session"));
+                () -> new StateConflict("problem.not-at-the-session"));
     }
 
     @Override

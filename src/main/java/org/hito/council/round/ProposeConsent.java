@@ -8,7 +8,7 @@ import org.hito.command.Redirect;
 import org.hito.council.rule.Outcome;
 import org.hito.council.rule.Vote;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 
 /** The chair proposes to treat the session's open point as approved, unless somebody objects in time. */
 @CommandRoute(
@@ -38,19 +38,19 @@ public class ProposeConsent implements ButtonCommand<RoundContext, None> {
     public Permission precondition(RoundContext context) {
         Round round = context.round();
         Permission unopposed = context.whileOpen()
-                .unless(!round.call().inSession(), () -> new StateMoved("problem.consent-in-session"))
-                .unless(round.item().choice() != null, () -> new StateMoved("problem.asks-to-choose"))
-                .unless(round.secret(), () -> new StateMoved("problem.secret-vote"))
-                .unless(round.consentUntil() != null, () -> StateMoved.slip("problem.consent-asked"))
+                .unless(!round.call().inSession(), () -> new StateConflict("problem.consent-in-session"))
+                .unless(round.item().choice() != null, () -> new StateConflict("problem.asks-to-choose"))
+                .unless(round.secret(), () -> new StateConflict("problem.secret-vote"))
+                .unless(round.consentUntil() != null, () -> StateConflict.harmless("problem.consent-asked"))
                 .unless(
                         round.roll().stream()
                                 .map(RollSeat::counted)
                                 .filter(Objects::nonNull)
                                 .anyMatch(it -> it.vote() != Vote.APPROVE),
-                        () -> new StateMoved("problem.consent-opposed"));
+                        () -> new StateConflict("problem.consent-opposed"));
         return unopposed.unless(
                 unopposed.isGranted() && round.ifSilentAgree().outcome() != Outcome.APPROVED,
-                () -> new StateMoved("problem.consent-too-few"));
+                () -> new StateConflict("problem.consent-too-few"));
     }
 
     @Override

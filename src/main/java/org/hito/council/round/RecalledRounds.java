@@ -3,7 +3,7 @@ package org.hito.council.round;
 import java.time.Clock;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -48,7 +48,7 @@ public class RecalledRounds {
         Optional<String> form = kind.reopenedForm();
         if (form.isPresent()) {
             if (!token.returnToTask(round.item().id(), form.get())) {
-                throw new StateMoved("problem.recall-not-possible");
+                throw new StateConflict("problem.recall-not-possible");
             }
         } else if (adjourned) {
             token.roundResumed(round.item().id());

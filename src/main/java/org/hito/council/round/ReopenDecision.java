@@ -11,7 +11,7 @@ import org.hito.council.item.Item;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.Question;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.springframework.http.HttpStatus;
 
 /**
@@ -58,15 +58,15 @@ public class ReopenDecision implements InputCommand<RoundContext, ReasonRequest,
         Round round = context.round();
         Item item = round.item();
         Permission permission = context.whileActive()
-                .unless(item.kind() == ItemKind.YEAR, () -> new StateMoved("problem.year-not-reopened-here"))
-                .unless(item.kind() != ItemKind.STRATEGIC, () -> new StateMoved("problem.milestone-not-reopened-here"))
+                .unless(item.kind() == ItemKind.YEAR, () -> new StateConflict("problem.year-not-reopened-here"))
+                .unless(item.kind() != ItemKind.STRATEGIC, () -> new StateConflict("problem.milestone-not-reopened-here"))
                 .unless(
                         finalDecisions.stream().anyMatch(it -> it.isFinal(item)),
-                        () -> new StateMoved("problem.decision-is-final"))
-                .unless(round.end().status() != RoundStatus.CLOSED, () -> new StateMoved("problem.not-decided"));
+                        () -> new StateConflict("problem.decision-is-final"))
+                .unless(round.end().status() != RoundStatus.CLOSED, () -> new StateConflict("problem.not-decided"));
         return permission.unless(
                 permission.isGranted() && context.reader().successions().later().containsKey(item.id()),
-                () -> StateMoved.slip("problem.already-superseded"));
+                () -> StateConflict.harmless("problem.already-superseded"));
     }
 
     @Override

@@ -4,7 +4,7 @@ import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.None;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 
 /** The chair takes up an adjourned item before its date, which opens a new round. */
 @CommandRoute(
@@ -33,16 +33,16 @@ public class ResumeRound implements ButtonCommand<RoundContext, None> {
     public Permission precondition(RoundContext context) {
         Round round = context.round();
         Permission adjourned =
-                context.whileActive().unless(!round.held(), () -> new StateMoved("problem.round-not-adjourned"));
+                context.whileActive().unless(!round.held(), () -> new StateConflict("problem.round-not-adjourned"));
         return adjourned.unless(
                 adjourned.isGranted() && session.isOnAgenda(round.item().id()),
-                () -> new StateMoved("problem.item-on-agenda"));
+                () -> new StateConflict("problem.item-on-agenda"));
     }
 
     @Override
     public None execute(RoundContext context) {
         if (!token.roundResumed(context.round().item().id())) {
-            throw new StateMoved("problem.round-not-adjourned");
+            throw new StateConflict("problem.round-not-adjourned");
         }
         return None.NONE;
     }

@@ -32,7 +32,7 @@ import org.hito.council.rule.TallyPolicy;
 import org.hito.council.rule.Vote;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -125,7 +125,7 @@ public final class Round {
         votingPermission(person, now).require();
         ballotContent.mustAnswer(item().choice());
         if (ballotContent.chosen().stream().anyMatch(withdrawnOptions::contains)) {
-            throw new StateMoved("problem.candidate-withdrawn");
+            throw new StateConflict("problem.candidate-withdrawn");
         }
         RollSeat seat = seatFor(person).orElseThrow();
         if (secret()) {
@@ -157,7 +157,7 @@ public final class Round {
                                 .map(RollSeat::voter)
                                 .filter(before -> !before.equals(person))
                                 .isPresent(),
-                        () -> new StateMoved("problem.seat-has-voted"));
+                        () -> new StateConflict("problem.seat-has-voted"));
     }
 
     /** Permission to prepare a seat's vote. It is also granted while the matter is adjourned, for example to a session. */
@@ -197,8 +197,8 @@ public final class Round {
     /** The round is open and its deadline has not passed. */
     Permission running(Instant now) {
         return Permission.granted()
-                .unless(!open(), () -> new StateMoved("problem.round-closed"))
-                .unless(isOver(now), () -> new StateMoved("problem.round-over"));
+                .unless(!open(), () -> new StateConflict("problem.round-closed"))
+                .unless(isOver(now), () -> new StateConflict("problem.round-over"));
     }
 
     /** Replaces the roll's entry for the same seat. */
@@ -216,7 +216,7 @@ public final class Round {
     void attend(Map<UUID, UUID> sitting) {
         mustBeOpen();
         if (!call().inSession()) {
-            throw new StateMoved("problem.not-in-session");
+            throw new StateConflict("problem.not-in-session");
         }
         roll.replaceAll(seat -> seat.attending(Optional.ofNullable(sitting.get(seat.seat()))
                 .filter(it -> seat.admits(it) || seat.voted() && !seat.isOf(it) && seat.isHeldTodayBy(it))
@@ -261,7 +261,7 @@ public final class Round {
     void adjourn(String grounds, @Nullable LocalDate until, Instant now) {
         mustBeOpen();
         if (isOver(now)) {
-            throw new StateMoved("problem.round-over");
+            throw new StateConflict("problem.round-over");
         }
         end = new End(RoundStatus.HELD, now, EndedBy.ADJOURNED, null, grounds, until, null, null);
     }
@@ -297,7 +297,7 @@ public final class Round {
 
     void mustBeAdjourned() {
         if (!held()) {
-            throw new StateMoved("problem.round-not-adjourned");
+            throw new StateConflict("problem.round-not-adjourned");
         }
     }
 
@@ -373,7 +373,7 @@ public final class Round {
 
     private void mustBeOpen() {
         if (!open()) {
-            throw new StateMoved("problem.round-closed");
+            throw new StateConflict("problem.round-closed");
         }
     }
 

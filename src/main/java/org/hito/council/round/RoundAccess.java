@@ -14,10 +14,10 @@ import org.hito.initiative.DossierRestrictions;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.initiative.Initiatives;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
-import org.hito.platform.past.Past;
+import org.hito.platform.past.AsOfReader;
 import org.springframework.stereotype.Component;
 
 /** Decides who may see a round and its documents, and whether voting on it can proceed. Users without access get "not found". */
@@ -31,8 +31,8 @@ public class RoundAccess implements DossierRestrictions {
     private final Initiatives initiatives;
     private final InitiativeAccess access;
     private final People people;
-    private final CurrentActor currentActor;
-    private final Past past;
+    private final CurrentUser currentUser;
+    private final AsOfReader asOfReader;
 
     RoundAccess(
             RoundTable rounds,
@@ -40,20 +40,20 @@ public class RoundAccess implements DossierRestrictions {
             Initiatives initiatives,
             InitiativeAccess access,
             People people,
-            CurrentActor currentActor,
-            Past past) {
-        this.past = past;
+            CurrentUser currentUser,
+            AsOfReader asOfReader) {
+        this.asOfReader = asOfReader;
         this.rounds = rounds;
         this.bodies = bodies;
         this.initiatives = initiatives;
         this.access = access;
         this.people = people;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
     }
 
     /** Returns the round if the current user may see it. */
     public Round visible(UUID id) {
-        return past.there("council_round", "id", id, () -> past.ifOpenNow(() -> requireVisible(load(id))));
+        return asOfReader.readExisting("council_round", "id", id, () -> asOfReader.ifReadableNow(() -> requireVisible(load(id))));
     }
 
     private Round load(UUID id) {
@@ -74,7 +74,7 @@ public class RoundAccess implements DossierRestrictions {
 
     /** The bodies that the current user chairs today. */
     public Set<UUID> presided() {
-        return bodies.chairedBy(currentActor.person());
+        return bodies.chairedBy(currentUser.person());
     }
 
     /** Fails if the matter's initiative is on hold or has ended. */
@@ -92,8 +92,8 @@ public class RoundAccess implements DossierRestrictions {
     }
 
     public boolean mayReadDocuments(UUID item) {
-        UUID person = currentActor.person();
-        return past.now(() -> rounds.last(item))
+        UUID person = currentUser.person();
+        return asOfReader.now(() -> rounds.last(item))
                 .filter(round -> round.documentsHiddenFrom(person))
                 .isEmpty();
     }
@@ -112,22 +112,22 @@ public class RoundAccess implements DossierRestrictions {
 
     /** Returns which of an initiative's documents are hidden from the current user by a conflict of interest. */
     public RestrictedDocuments restrictedDocuments(UUID initiative) {
-        return rounds.restrictedDocuments(initiative, currentActor.person());
+        return rounds.restrictedDocuments(initiative, currentUser.person());
     }
 
     /** The same for several initiatives, by id. Initiatives without any matter are left out. */
     public Map<UUID, RestrictedDocuments> restrictedDocuments(Collection<UUID> initiatives) {
-        return rounds.restrictedDocuments(initiatives, currentActor.person());
+        return rounds.restrictedDocuments(initiatives, currentUser.person());
     }
 
     /** Returns the matters in whose latest round the current user is recused, regardless of earlier rounds. */
     public Set<UUID> recusedFrom(Collection<UUID> items) {
-        return rounds.recusedFrom(items, currentActor.person());
+        return rounds.recusedFrom(items, currentUser.person());
     }
 
     /** Whether the project was ever submitted to a body of which the current user is a member. */
     public boolean wasAskedAbout(UUID project) {
-        return rounds.areAbout(project, access.bodiesOf(currentActor.person()));
+        return rounds.areAbout(project, access.bodiesOf(currentUser.person()));
     }
 
     private Round requireVisible(Round round) {
@@ -147,7 +147,7 @@ public class RoundAccess implements DossierRestrictions {
 
     /** Whether the current user may open the round. */
     public boolean sees(Round round) {
-        UUID person = currentActor.person();
+        UUID person = currentUser.person();
         return round.seatFor(person).isPresent()
                 || sees(people.current(), round.item())
                 || organisesSessionOn(round.item(), person)
@@ -163,7 +163,7 @@ public class RoundAccess implements DossierRestrictions {
 
     /** Whether the current user sees the item's votes, but not the council's minutes and audit log. */
     public boolean seesOnlyAsSubmitter(Item item) {
-        UUID person = currentActor.person();
+        UUID person = currentUser.person();
         return isSubmittingAdministrator(item, person) && !sees(people.current(), item) && !organisesSessionOn(item, person);
     }
 
@@ -174,7 +174,7 @@ public class RoundAccess implements DossierRestrictions {
 
     /** Preloads {@link #organisesSessionOn} for a list of matters. */
     void preloadSessionOrganisers(Collection<UUID> items) {
-        rounds.preloadSessionOrganisers(items, currentActor.person());
+        rounds.preloadSessionOrganisers(items, currentUser.person());
     }
 
     private boolean sees(PersonView person, Item item) {

@@ -2,7 +2,7 @@ package org.hito.council.round;
 
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 
 /**
  * The subject of commands on a round: the round, and the current user's relation to it. The methods that begin with {@code as}
@@ -32,7 +32,7 @@ public record RoundContext(Round round, RoundPermissions reader) {
 
     Permission whileOpen() {
         return reader.whileInitiativeActive(
-                round, Permission.granted().unless(!round.open(), () -> new StateMoved("problem.round-closed")));
+                round, Permission.granted().unless(!round.open(), () -> new StateConflict("problem.round-closed")));
     }
 
     /** The round is open and its deadline has not passed. */

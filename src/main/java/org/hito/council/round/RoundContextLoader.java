@@ -11,7 +11,7 @@ import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.council.item.SupersededDecisions;
 import org.hito.initiative.Initiatives;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Ids;
 import org.springframework.stereotype.Component;
 
@@ -22,7 +22,7 @@ public class RoundContextLoader implements SubjectLoader<RoundContext> {
     private final RoundAccess access;
     private final SupersededDecisions supersededDecisions;
     private final Initiatives initiatives;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final Clock clock;
     private final SessionLookup session;
 
@@ -30,13 +30,13 @@ public class RoundContextLoader implements SubjectLoader<RoundContext> {
             RoundAccess access,
             SupersededDecisions supersededDecisions,
             Initiatives initiatives,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             Clock clock,
             SessionLookup session) {
         this.access = access;
         this.supersededDecisions = supersededDecisions;
         this.initiatives = initiatives;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.clock = clock;
         this.session = session;
     }
@@ -53,7 +53,7 @@ public class RoundContextLoader implements SubjectLoader<RoundContext> {
             access.preloadSessionOrganisers(items);
         }
         return new RoundPermissions(
-                currentActor.person(),
+                currentUser.person(),
                 clock.instant(),
                 access::presided,
                 () -> access.recusedFrom(items),

@@ -16,7 +16,7 @@ import org.hito.platform.Cursor;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
 import org.hito.platform.Rows;
-import org.hito.platform.SearchWords;
+import org.hito.platform.SearchPatterns;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -127,7 +127,7 @@ public class RoundList {
                         + " AND "
                         + items.among() + " AND " + FOUND.formatted(items.mayFit(), ItemVisibilitySql.visibleCondition("r.id", ""))
                         + " ORDER BY r.opened_at DESC, r.id DESC LIMIT :limit")))
-                .param("words", SearchWords.all(text))
+                .param("words", SearchPatterns.all(text))
                 .param("limit", limit)
                 .query(UUID.class)
                 .list();

@@ -16,10 +16,10 @@ import org.hito.council.item.ItemVisibilitySql;
 import org.hito.council.round.CastBallot.BallotContent;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.NotFound;
-import org.hito.platform.PastMoment;
-import org.hito.platform.ReadOnce;
+import org.hito.platform.AsOfTime;
+import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
-import org.hito.platform.past.Past;
+import org.hito.platform.past.AsOfReader;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
@@ -71,17 +71,17 @@ public class RoundTable {
     private static final String RECUSED = ItemVisibilitySql.RECUSED + " AS recused";
 
     private final JdbcClient jdbc;
-    private final Past past;
+    private final AsOfReader asOfReader;
     private final CommunityCalendar calendar;
 
-    RoundTable(JdbcClient jdbc, Past past, CommunityCalendar calendar) {
+    RoundTable(JdbcClient jdbc, AsOfReader asOfReader, CommunityCalendar calendar) {
         this.jdbc = jdbc;
-        this.past = past;
+        this.asOfReader = asOfReader;
         this.calendar = calendar;
     }
 
     Optional<Item> item(UUID id) {
-        return ReadOnce.read(new ItemOf(id), () -> jdbc.sql("SELECT * FROM council_item WHERE id = ?")
+        return RequestCache.read(new ItemOf(id), () -> jdbc.sql("SELECT * FROM council_item WHERE id = ?")
                 .param(id)
                 .query(ITEM)
                 .optional());
@@ -90,7 +90,7 @@ public class RoundTable {
     private record ItemOf(UUID id) {}
 
     Optional<Round> find(UUID id) {
-        return ReadOnce.read(new One(id), () -> read(ROUNDS + " WHERE r.id = ?", id));
+        return RequestCache.read(new One(id), () -> read(ROUNDS + " WHERE r.id = ?", id));
     }
 
     private record One(UUID round) {}
@@ -111,7 +111,7 @@ public class RoundTable {
     }
 
     Optional<Round> last(UUID item) {
-        return ReadOnce.read(
+        return RequestCache.read(
                 new Last(item), () -> read(ROUNDS + " WHERE r.item = ? ORDER BY r.number DESC LIMIT 1", item));
     }
 
@@ -164,13 +164,13 @@ public class RoundTable {
      * uses today's data even when a past date is read.
      */
     RestrictedDocuments restrictedDocuments(UUID initiative, UUID person) {
-        return past.now(
-                () -> ReadOnce.read(new RestrictedDocumentsKey(initiative, person), () -> restrictedDocuments(List.of(initiative), person)
+        return asOfReader.now(
+                () -> RequestCache.read(new RestrictedDocumentsKey(initiative, person), () -> restrictedDocuments(List.of(initiative), person)
                         .getOrDefault(initiative, RestrictedDocuments.NONE)));
     }
 
     Map<UUID, RestrictedDocuments> restrictedDocuments(Collection<UUID> initiatives, UUID person) {
-        return past.now(() -> restrictedDocumentsToday(initiatives, person));
+        return asOfReader.now(() -> restrictedDocumentsToday(initiatives, person));
     }
 
     private Map<UUID, RestrictedDocuments> restrictedDocumentsToday(Collection<UUID> initiatives, UUID person) {
@@ -199,7 +199,7 @@ public class RoundTable {
         if (items.isEmpty()) {
             return Set.of();
         }
-        return ReadOnce.read(
+        return RequestCache.read(
                 new RecusedFrom(Set.copyOf(items), person), () -> jdbc.sql("SELECT i.id FROM (SELECT i.id, " + RECUSED
                                 + " FROM council_item i WHERE i.id = ANY (:items)) i" + " WHERE i.recused")
                         .param("person", person)
@@ -236,7 +236,7 @@ public class RoundTable {
 
     /** Whether the person convened, or is secretary of, a session that has or had the matter on its agenda. */
     boolean organisesSessionOn(UUID item, UUID person) {
-        return ReadOnce.read(new OrganiserKey(item, person), () -> organiserRows(List.of(item), person).stream()
+        return RequestCache.read(new OrganiserKey(item, person), () -> organiserRows(List.of(item), person).stream()
                         .findFirst())
                 .map(OrganiserRow::kept)
                 .orElse(false);
@@ -244,7 +244,7 @@ public class RoundTable {
 
     /** Preloads {@link #organisesSessionOn} for many matters in one query. */
     void preloadSessionOrganisers(Collection<UUID> items, UUID person) {
-        ReadOnce.all(items, it -> new OrganiserKey(it, person), OrganiserRow::item, several -> organiserRows(several, person));
+        RequestCache.all(items, it -> new OrganiserKey(it, person), OrganiserRow::item, several -> organiserRows(several, person));
     }
 
     private List<OrganiserRow> organiserRows(Collection<UUID> items, UUID person) {
@@ -372,7 +372,7 @@ public class RoundTable {
                         (row, n) -> new RoundRow(START.mapRow(row, n), END.mapRow(row, n), OPENED.mapRow(row, n)))
                 .list();
         List<UUID> ids = rows.stream().map(it -> it.start().id()).toList();
-        Map<UUID, List<RollSeat>> rolls = ids.isEmpty() ? Map.of() : ReadOnce.read(new Rolls(ids), () -> rolls(rows));
+        Map<UUID, List<RollSeat>> rolls = ids.isEmpty() ? Map.of() : RequestCache.read(new Rolls(ids), () -> rolls(rows));
         Set<UUID> stillOpen = stillOpen(rolls.keySet());
         return rows.stream()
                 .map(it -> it.with(
@@ -383,12 +383,12 @@ public class RoundTable {
 
     /** Returns those of the rounds that are still open today, when a past date is read. */
     private Set<UUID> stillOpen(Set<UUID> rounds) {
-        if (PastMoment.read() == null || rounds.isEmpty()) {
+        if (AsOfTime.read() == null || rounds.isEmpty()) {
             return Set.of();
         }
-        return ReadOnce.read(
+        return RequestCache.read(
                 new StillOpen(rounds),
-                () -> past.now(() -> jdbc.sql("SELECT id FROM council_round WHERE id = ANY (?) AND status = 'OPEN'")
+                () -> asOfReader.now(() -> jdbc.sql("SELECT id FROM council_round WHERE id = ANY (?) AND status = 'OPEN'")
                         .param(rounds.toArray(UUID[]::new))
                         .query(UUID.class)
                         .set()));

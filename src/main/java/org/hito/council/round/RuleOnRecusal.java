@@ -14,7 +14,7 @@ import org.hito.platform.Ids;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 
 /** The chair rules on a claimed conflict of interest, with reasons. An upheld claim has the effect of a declared recusal. */
 @CommandRoute(
@@ -85,7 +85,7 @@ public class RuleOnRecusal
                         .whileRunning()
                         .unless(
                                 !it.claim().open() || it.seat().recused(),
-                                () -> StateMoved.slip("problem.claim-ruled")))
+                                () -> StateConflict.harmless("problem.claim-ruled")))
                 .orElseGet(() -> Permission.granted().unless(true, () -> new NotFound("problem.claim-not-found")));
     }
 

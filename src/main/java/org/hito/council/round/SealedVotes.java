@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.platform.idempotency.Idempotency;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.event.EventListener;
@@ -57,7 +57,7 @@ public class SealedVotes {
                 .query(Boolean.class)
                 .single();
         if (begun) {
-            throw new StateMoved("problem.secret-key-elsewhere");
+            throw new StateConflict("problem.secret-key-elsewhere");
         }
         return keys.make(round);
     }

@@ -11,7 +11,7 @@ import org.hito.council.round.Ballot.Way;
 import org.hito.council.round.CastBallot.BallotContent;
 import org.hito.council.rule.Tally;
 import org.hito.platform.NotFound;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -62,7 +62,7 @@ public class SessionRounds {
         Optional<Round> before = rounds.lockLast(itemId);
         access.requireActiveInitiative(item);
         if (before.filter(round -> !round.held()).isPresent()) {
-            throw new StateMoved("problem.item-not-waiting");
+            throw new StateConflict("problem.item-not-waiting");
         }
     }
 
@@ -77,7 +77,7 @@ public class SessionRounds {
         if (rounds.last(itemId).isEmpty()) {
             token.begin(itemId, item.initiative());
         } else if (!token.roundResumed(itemId)) {
-            throw new StateMoved("problem.item-not-waiting");
+            throw new StateConflict("problem.item-not-waiting");
         }
         Round round = rounds.lockLast(itemId).orElseThrow();
         if (round.open()) {
@@ -102,7 +102,7 @@ public class SessionRounds {
         Round round = rounds.lock(id);
         access.requireActiveInitiative(round.item());
         if (round.consentUntil() != null && !round.isOver(now())) {
-            throw new StateMoved("problem.consent-open");
+            throw new StateConflict("problem.consent-open");
         }
         EndedBy by = consent.recordSilentBallots(round, now()) ? EndedBy.CONSENT : EndedBy.SESSION;
         endRound.close(round, by, null, now());
@@ -114,7 +114,7 @@ public class SessionRounds {
         Round round = rounds.lock(id);
         access.requireActiveInitiative(round.item());
         if (round.secret()) {
-            throw new StateMoved("problem.secret-vote");
+            throw new StateConflict("problem.secret-vote");
         }
         Round.Cast cast = round.cast(person, ballotContent, Way.HAND, now());
         if (cast.changed()) {

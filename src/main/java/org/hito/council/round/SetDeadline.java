@@ -22,9 +22,9 @@ import org.hito.council.rule.CouncilRule;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.platform.WorkingDays;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -50,7 +50,7 @@ public class SetDeadline implements InputCommand<RoundContext, VoteDeadlineReque
     private final CouncilAuditWriter auditLog;
     private final CommunityCalendar calendar;
     private final WorkingDays days;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
     private final Clock clock;
 
     SetDeadline(
@@ -60,7 +60,7 @@ public class SetDeadline implements InputCommand<RoundContext, VoteDeadlineReque
             CouncilAuditWriter auditLog,
             CommunityCalendar calendar,
             WorkingDays days,
-            Moments moments,
+            DateFormatter dateFormatter,
             Clock clock) {
         this.rounds = rounds;
         this.writer = writer;
@@ -68,7 +68,7 @@ public class SetDeadline implements InputCommand<RoundContext, VoteDeadlineReque
         this.auditLog = auditLog;
         this.calendar = calendar;
         this.days = days;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
         this.clock = clock;
     }
 
@@ -100,8 +100,8 @@ public class SetDeadline implements InputCommand<RoundContext, VoteDeadlineReque
     public Permission precondition(RoundContext context) {
         Round round = context.round();
         return context.whileOpen()
-                .unless(round.isOver(context.reader().now()), () -> new StateMoved("problem.round-over"))
-                .unless(round.call().inSession(), () -> new StateMoved("problem.round-at-session"));
+                .unless(round.isOver(context.reader().now()), () -> new StateConflict("problem.round-over"))
+                .unless(round.call().inSession(), () -> new StateConflict("problem.round-at-session"));
     }
 
     @Override
@@ -131,10 +131,10 @@ public class SetDeadline implements InputCommand<RoundContext, VoteDeadlineReque
         return Permission.granted()
                 .unless(
                         !deadline.isAfter(calendar.endOf(calendar.dayOf(now))),
-                        () -> StateMoved.slip("problem.deadline-today"))
+                        () -> StateConflict.harmless("problem.deadline-today"))
                 .unless(
                         deadline.isAfter(latest),
-                        () -> new StateMoved("problem.deadline-late", moments.moment(latest)));
+                        () -> new StateConflict("problem.deadline-late", dateFormatter.moment(latest)));
     }
 
     private void move(Round round, Instant deadline, @Nullable String grounds) {

@@ -6,7 +6,7 @@ import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.None;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +31,7 @@ public class AddRemark implements InputCommand<SessionContext, SessionTextReques
     private final SessionAccess access;
     private final SessionWriter writer;
     private final SessionAuditWriter auditLog;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final Clock clock;
     private final Attendees attendees;
 
@@ -39,13 +39,13 @@ public class AddRemark implements InputCommand<SessionContext, SessionTextReques
             SessionAccess access,
             SessionWriter writer,
             SessionAuditWriter auditLog,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             Clock clock,
             Attendees attendees) {
         this.access = access;
         this.writer = writer;
         this.auditLog = auditLog;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.clock = clock;
         this.attendees = attendees;
     }
@@ -70,7 +70,7 @@ public class AddRemark implements InputCommand<SessionContext, SessionTextReques
         String text = check.text("text", fields.text(), MAX_TEXT);
         UUID member = attendees.optional(context.session(), "member", fields.member(), check);
         check.validate();
-        boolean own = member == null || member.equals(currentActor.person());
+        boolean own = member == null || member.equals(currentUser.person());
         if (!own && !context.standing().runs()) {
             throw new NotAllowed("problem.remark-for-another");
         }
@@ -87,7 +87,7 @@ public class AddRemark implements InputCommand<SessionContext, SessionTextReques
     }
 
     private void record(Session session, String text, @Nullable UUID member) {
-        SessionRemark remark = new SessionRemark(currentActor.person(), clock.instant(), text, member, null);
+        SessionRemark remark = new SessionRemark(currentUser.person(), clock.instant(), text, member, null);
         writer.remark(session.id(), remark);
         auditLog.remarked(session, remark);
     }

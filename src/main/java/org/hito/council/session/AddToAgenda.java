@@ -13,7 +13,7 @@ import org.hito.council.item.Item;
 import org.hito.council.session.ConveneSession.Plan.NewMatter;
 import org.hito.platform.Ids;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.task.Notices;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.core.annotation.Order;
@@ -102,7 +102,7 @@ public class AddToAgenda implements InputCommand<SessionContext, AgendaPointRequ
         try {
             writer.add(id, added);
         } catch (DuplicateKeyException taken) {
-            throw new StateMoved("problem.item-on-agenda");
+            throw new StateConflict("problem.item-on-agenda");
         }
         writer.revised(id);
         added.forEach(point -> auditLog.added(session, point, urgency));

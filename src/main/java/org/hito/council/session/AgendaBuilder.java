@@ -12,8 +12,8 @@ import org.hito.council.item.Question;
 import org.hito.council.round.AgendaItems;
 import org.hito.council.round.OpenItem;
 import org.hito.council.session.ConveneSession.Plan.NewMatter;
-import org.hito.platform.StateMoved;
-import org.hito.platform.web.Moments;
+import org.hito.platform.StateConflict;
+import org.hito.platform.web.DateFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -28,7 +28,7 @@ class AgendaBuilder {
     private final MinutesAwaitingApproval minutesAwaitingApproval;
     private final SessionTexts words;
     private final OpenItem openItem;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
     private final MessageSource texts;
     private final Bodies bodies;
 
@@ -38,7 +38,7 @@ class AgendaBuilder {
             MinutesAwaitingApproval minutesAwaitingApproval,
             SessionTexts words,
             OpenItem openItem,
-            Moments moments,
+            DateFormatter dateFormatter,
             MessageSource texts,
             Bodies bodies) {
         this.items = items;
@@ -46,7 +46,7 @@ class AgendaBuilder {
         this.minutesAwaitingApproval = minutesAwaitingApproval;
         this.words = words;
         this.openItem = openItem;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
         this.texts = texts;
         this.bodies = bodies;
     }
@@ -74,7 +74,7 @@ class AgendaBuilder {
                 .map(id -> waiting.stream()
                         .filter(it -> it.id().equals(id))
                         .findFirst()
-                        .orElseThrow(() -> new StateMoved("problem.item-not-waiting")))
+                        .orElseThrow(() -> new StateConflict("problem.item-not-waiting")))
                 .toList();
     }
 
@@ -92,7 +92,7 @@ class AgendaBuilder {
     private String to(Instant planned, String place) {
         return texts.getMessage(
                 "council.session.put-off",
-                new Object[] {moments.moment(planned), place},
+                new Object[] {dateFormatter.moment(planned), place},
                 LocaleContextHolder.getLocale());
     }
 

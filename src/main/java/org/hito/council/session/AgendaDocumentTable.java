@@ -9,7 +9,7 @@ import java.util.UUID;
 import org.hito.document.CheckedFile;
 import org.hito.document.FileCheck;
 import org.hito.document.FileDownload;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Rows;
 import org.hito.platform.database.StoredBytes;
 import org.springframework.core.io.InputStreamSource;
@@ -28,13 +28,13 @@ public class AgendaDocumentTable {
 
     private final JdbcClient jdbc;
     private final FileCheck check;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final Clock clock;
 
-    AgendaDocumentTable(JdbcClient jdbc, FileCheck check, CurrentActor currentActor, Clock clock) {
+    AgendaDocumentTable(JdbcClient jdbc, FileCheck check, CurrentUser currentUser, Clock clock) {
         this.jdbc = jdbc;
         this.check = check;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.clock = clock;
     }
 
@@ -82,7 +82,7 @@ public class AgendaDocumentTable {
                         paper.size(),
                         paper.sha256(),
                         content,
-                        currentActor.person(),
+                        currentUser.person(),
                         Timestamp.from(clock.instant()))
                 .update();
     }

@@ -4,7 +4,7 @@ import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.None;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 
 /** The chair or the secretary records that those present approved the agenda. */
 @CommandRoute(
@@ -31,7 +31,7 @@ public class ApproveAgenda implements ButtonCommand<SessionContext, None> {
         return context.statusIn(SessionStatus.OPEN)
                 .unless(
                         context.session().formalities().agendaApproved(),
-                        () -> StateMoved.slip("problem.agenda-approved"));
+                        () -> StateConflict.harmless("problem.agenda-approved"));
     }
 
     @Override

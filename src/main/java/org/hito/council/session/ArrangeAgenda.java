@@ -24,7 +24,7 @@ import org.hito.council.item.ItemTitles;
 import org.hito.council.round.AgendaItems;
 import org.hito.form.FieldError;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -119,7 +119,7 @@ public class ArrangeAgenda implements InputCommand<SessionContext, AgendaOrderRe
                 session.agenda().stream().map(AgendaPoint::number).collect(Collectors.toSet());
         Set<Integer> named = new HashSet<>();
         if (!wanted.stream().allMatch(it -> named.add(it.number())) || !named.equals(numbers)) {
-            throw StateMoved.slip("problem.agenda-other-points");
+            throw StateConflict.harmless("problem.agenda-other-points");
         }
         List<AgendaPoint> agenda = new ArrayList<>();
         for (Wanted point : wanted) {

@@ -22,10 +22,10 @@ import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.NotFound;
-import org.hito.platform.StateMoved;
-import org.hito.platform.web.Moments;
+import org.hito.platform.StateConflict;
+import org.hito.platform.web.DateFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -56,8 +56,8 @@ public class AttendanceCorrections {
     private final RoundList rounds;
     private final SessionOfficers officers;
     private final CommunityCalendar calendar;
-    private final Moments moments;
-    private final CurrentActor currentActor;
+    private final DateFormatter dateFormatter;
+    private final CurrentUser currentUser;
     private final Clock clock;
 
     AttendanceCorrections(
@@ -67,8 +67,8 @@ public class AttendanceCorrections {
             RoundList rounds,
             SessionOfficers officers,
             CommunityCalendar calendar,
-            Moments moments,
-            CurrentActor currentActor,
+            DateFormatter dateFormatter,
+            CurrentUser currentUser,
             Clock clock) {
         this.table = table;
         this.writer = writer;
@@ -76,8 +76,8 @@ public class AttendanceCorrections {
         this.rounds = rounds;
         this.officers = officers;
         this.calendar = calendar;
-        this.moments = moments;
-        this.currentActor = currentActor;
+        this.dateFormatter = dateFormatter;
+        this.currentUser = currentUser;
         this.clock = clock;
     }
 
@@ -121,7 +121,7 @@ public class AttendanceCorrections {
                 .orElseThrow(() -> new NotFound("problem.seat-not-found"));
         SessionSeat after = before.withStays(stays(session, before, correction));
         if (after.attendancePeriods().equals(before.attendancePeriods())) {
-            throw StateMoved.slip("problem.attendance-unchanged");
+            throw StateConflict.harmless("problem.attendance-unchanged");
         }
         List<SessionSeat> seats = session.seats().stream()
                 .map(it -> it.equals(before) ? after : it)
@@ -129,14 +129,14 @@ public class AttendanceCorrections {
         requireSameVotes(session, after, seats);
         Officers terms = new OfficerCorrection(session, before, after, correction.replacement()).apply();
         if (!AttendanceEvidence.keepsEarlyStart(session, before, after)) {
-            throw new StateMoved("problem.attendance-contradicts-early-start");
+            throw new StateConflict("problem.attendance-contradicts-early-start");
         }
         writer.attend(id, List.of(after));
         officers.store(session, terms);
         writer.remark(
                 id,
                 new SessionRemark(
-                        currentActor.person(),
+                        currentUser.person(),
                         clock.instant(),
                         correction.grounds(),
                         corrected(before, after, correction),
@@ -163,13 +163,13 @@ public class AttendanceCorrections {
         for (Round round : rounds.all(List.copyOf(places.keySet()))) {
             int place = Objects.requireNonNull(places.get(round.id()));
             if (!AttendanceEvidence.keepsBallot(round, seat)) {
-                throw new StateMoved("problem.attendance-contradicts-vote", seat.institution(), place);
+                throw new StateConflict("problem.attendance-contradicts-vote", seat.institution(), place);
             }
             if (!AttendanceEvidence.keepsResult(round, seats)) {
-                throw new StateMoved("problem.attendance-contradicts-quorum", place);
+                throw new StateConflict("problem.attendance-contradicts-quorum", place);
             }
             if (!AttendanceEvidence.keepsFullTurnout(round)) {
-                throw new StateMoved("problem.attendance-contradicts-turnout", place);
+                throw new StateConflict("problem.attendance-contradicts-turnout", place);
             }
         }
     }
@@ -204,7 +204,7 @@ public class AttendanceCorrections {
                 ? null
                 : moment(correction.left(), started, seat.attendancePeriods().stream().flatMap(it -> Stream.ofNullable(it.until())));
         if (from.isAfter(ended) || (until != null && (until.isBefore(from) || until.isAfter(ended)))) {
-            throw new BadInput("problem.attendance-times", moments.time(started), moments.time(ended));
+            throw new BadInput("problem.attendance-times", dateFormatter.time(started), dateFormatter.time(ended));
         }
         AttendanceChoice choice = correction.choice();
         boolean substitute = choice.bySubstitute();
@@ -213,7 +213,7 @@ public class AttendanceCorrections {
         }
         UUID person = substitute ? seat.substitute() : seat.holder();
         if (person == null) {
-            throw new StateMoved("problem.cannot-attend." + choice.mode(), seat.institution());
+            throw new StateConflict("problem.cannot-attend." + choice.mode(), seat.institution());
         }
         return AttendancePeriod.of(choice, person, from, until, seat.holder());
     }

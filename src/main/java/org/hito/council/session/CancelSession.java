@@ -10,7 +10,7 @@ import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.council.body.Bodies;
 import org.hito.council.round.AgendaItems;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.Notices;
 import org.springframework.context.ApplicationEventPublisher;
@@ -39,7 +39,7 @@ public class CancelSession implements InputCommand<SessionContext, SessionTextRe
     private final Bodies bodies;
     private final Notices notices;
     private final ApplicationEventPublisher events;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final Clock clock;
 
     CancelSession(
@@ -50,7 +50,7 @@ public class CancelSession implements InputCommand<SessionContext, SessionTextRe
             Bodies bodies,
             Notices notices,
             ApplicationEventPublisher events,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             Clock clock) {
         this.writer = writer;
         this.token = token;
@@ -59,7 +59,7 @@ public class CancelSession implements InputCommand<SessionContext, SessionTextRe
         this.bodies = bodies;
         this.notices = notices;
         this.events = events;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.clock = clock;
     }
 
@@ -80,7 +80,7 @@ public class CancelSession implements InputCommand<SessionContext, SessionTextRe
         Session session = context.session();
         UUID id = session.id();
         Instant now = clock.instant();
-        writer.end(id, SessionStatus.CANCELLED, currentActor.person(), grounds, now);
+        writer.end(id, SessionStatus.CANCELLED, currentUser.person(), grounds, now);
         auditLog.cancelled(session, grounds, now);
         session.waiting().forEach(it -> writer.leftOut(id, it.number(), null));
         items.resumePostponed(id, session.waiting().stream().map(AgendaPoint::item).toList());

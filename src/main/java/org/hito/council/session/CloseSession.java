@@ -13,7 +13,7 @@ import org.hito.command.None;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.council.round.AgendaItems;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.Notices;
 import org.springframework.context.ApplicationEventPublisher;
@@ -46,7 +46,7 @@ public class CloseSession implements InputCommand<SessionContext, SessionTextReq
     private final AgendaItems items;
     private final Notices notices;
     private final ApplicationEventPublisher events;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final Clock clock;
     private final SessionContext.Loader sessions;
 
@@ -60,7 +60,7 @@ public class CloseSession implements InputCommand<SessionContext, SessionTextReq
             AgendaItems items,
             Notices notices,
             ApplicationEventPublisher events,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             Clock clock,
             SessionContext.Loader sessions) {
         this.access = access;
@@ -72,7 +72,7 @@ public class CloseSession implements InputCommand<SessionContext, SessionTextReq
         this.items = items;
         this.notices = notices;
         this.events = events;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.clock = clock;
         this.sessions = sessions;
     }
@@ -140,7 +140,7 @@ public class CloseSession implements InputCommand<SessionContext, SessionTextReq
         waiting.forEach(it -> writer.leftOut(id, it.number(), null));
         items.toWrittenVote(waiting.stream().map(AgendaPoint::item).toList());
         Instant now = clock.instant();
-        writer.end(id, SessionStatus.CLOSED, currentActor.person(), null, now);
+        writer.end(id, SessionStatus.CLOSED, currentUser.person(), null, now);
         auditLog.closed(table.get(id));
         SessionNotifications.withdraw(notices, id);
         events.publishEvent(new SessionClosed(id, session.body(), now));

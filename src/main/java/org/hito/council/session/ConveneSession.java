@@ -10,8 +10,8 @@ import org.hito.council.body.Body;
 import org.hito.council.item.Item;
 import org.hito.council.round.AgendaItems;
 import org.hito.council.session.AgendaBuilder.Entry;
-import org.hito.platform.CurrentActor;
-import org.hito.platform.StateMoved;
+import org.hito.platform.CurrentUser;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.task.Notices;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
@@ -37,7 +37,7 @@ public class ConveneSession {
     private final Notices notices;
     private final SessionTexts words;
     private final ApplicationEventPublisher events;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final Clock clock;
 
     ConveneSession(
@@ -52,7 +52,7 @@ public class ConveneSession {
             Notices notices,
             SessionTexts words,
             ApplicationEventPublisher events,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             Clock clock) {
         this.writer = writer;
         this.access = access;
@@ -65,7 +65,7 @@ public class ConveneSession {
         this.notices = notices;
         this.words = words;
         this.events = events;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.clock = clock;
     }
 
@@ -171,7 +171,7 @@ public class ConveneSession {
         Body body = bodies.get(plan.body());
         access.convening(body).require();
         if (access.presides(plan.body(), plan.secretary())) {
-            throw new StateMoved("problem.secretary-presides");
+            throw new StateConflict("problem.secretary-presides");
         }
         noticePeriod.enforce(body.rule(), plan.planned(), access.chairs(body.id()), plan.urgency());
         UUID id = UUID.randomUUID();
@@ -189,7 +189,7 @@ public class ConveneSession {
         try {
             writer.add(session);
         } catch (DuplicateKeyException taken) {
-            throw new StateMoved("problem.item-on-agenda");
+            throw new StateConflict("problem.item-on-agenda");
         }
         auditLog.convened(session);
         SessionNotifications.put(notices, session, body.name(), "council.session-convened");
@@ -223,7 +223,7 @@ public class ConveneSession {
                 plan.place(),
                 late ? words.lateNotice(plan.notice(), String.valueOf(plan.urgency())) : plan.notice(),
                 secondCall,
-                currentActor.person(),
+                currentUser.person(),
                 clock.instant(),
                 plan.planned(),
                 plan.minutes(),

@@ -13,7 +13,7 @@ import org.hito.council.round.Round;
 import org.hito.council.round.SessionRounds;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.springframework.core.annotation.Order;
 
 /**
@@ -67,13 +67,13 @@ public class CountPoint implements ButtonCommand<PointContext, None>, SubjectLoa
                 .and(context.initiativeActive())
                 .unless(
                         round != null && round.secret() && !complete(round),
-                        () -> new StateMoved("problem.secret-votes-missing"));
+                        () -> new StateConflict("problem.secret-votes-missing"));
         return round == null || standing.chairs()
                 ? voting
                 : voting.unless(!complete(round), () -> new NotAllowed("problem.votes-missing"))
                         .unless(
                                 context.point().hands().stream().anyMatch(hand -> contested(round, hand)),
-                                () -> new StateMoved("problem.objection-open"));
+                                () -> new StateConflict("problem.objection-open"));
     }
 
     @Override

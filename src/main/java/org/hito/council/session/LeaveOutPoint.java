@@ -15,7 +15,7 @@ import org.hito.council.round.SetDeadline;
 import org.hito.council.session.process.OpenSessionItemForm.Then;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.task.Notices;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
@@ -87,7 +87,7 @@ public class LeaveOutPoint implements InputCommand<PointContext, SessionTextRequ
                 .unless(
                         session.status() == SessionStatus.CONVENED
                                 && session.waiting().size() == 1,
-                        () -> new StateMoved("problem.agenda-empty"));
+                        () -> new StateConflict("problem.agenda-empty"));
     }
 
     @Override

@@ -20,8 +20,8 @@ import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
-import org.hito.platform.web.Moments;
+import org.hito.platform.StateConflict;
+import org.hito.platform.web.DateFormatter;
 import org.hito.workflow.task.Notices;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
@@ -53,7 +53,7 @@ public class MoveSession implements InputCommand<SessionContext, MoveSessionRequ
     private final NoticePeriod noticePeriod;
     private final Bodies bodies;
     private final Notices notices;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
     private final SessionTexts words;
     private final ApplicationEventPublisher events;
     private final CommunityCalendar calendar;
@@ -67,7 +67,7 @@ public class MoveSession implements InputCommand<SessionContext, MoveSessionRequ
             NoticePeriod noticePeriod,
             Bodies bodies,
             Notices notices,
-            Moments moments,
+            DateFormatter dateFormatter,
             SessionTexts words,
             ApplicationEventPublisher events,
             CommunityCalendar calendar) {
@@ -79,7 +79,7 @@ public class MoveSession implements InputCommand<SessionContext, MoveSessionRequ
         this.noticePeriod = noticePeriod;
         this.bodies = bodies;
         this.notices = notices;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
         this.words = words;
         this.events = events;
         this.calendar = calendar;
@@ -138,7 +138,7 @@ public class MoveSession implements InputCommand<SessionContext, MoveSessionRequ
         boolean rescheduled = !planned.equals(before.planned());
         boolean relocated = !place.equals(before.place()) || mode != before.mode();
         if (!rescheduled && !relocated) {
-            throw StateMoved.slip("problem.session-not-moved");
+            throw StateConflict.harmless("problem.session-not-moved");
         }
         UUID id = before.id();
         Body body = bodies.get(before.body());
@@ -168,7 +168,7 @@ public class MoveSession implements InputCommand<SessionContext, MoveSessionRequ
         context.statusIn(SessionStatus.CONVENED).require();
         Session before = context.session();
         noticePeriod.enforce(body.rule(), planned, context.standing().chairs(), urgency);
-        String notice = words.movedNotice(before.notice(), moments.moment(before.planned()));
+        String notice = words.movedNotice(before.notice(), dateFormatter.moment(before.planned()));
         writer.moved(
                 before.id(),
                 planned,

@@ -13,7 +13,7 @@ import org.hito.command.None;
 import org.hito.identity.PersonView;
 import org.hito.platform.BadInput;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.annotation.Order;
 
@@ -69,7 +69,7 @@ public class NameOfficers implements InputCommand<SessionContext, SessionOfficer
         UUID before = session.officers().current(Office.CHAIR).orElse(regular);
         UUID chair = named.getOrDefault(Office.CHAIR, before);
         if (named.getOrDefault(Office.SECRETARY, session.currentSecretary()).equals(chair)) {
-            throw new StateMoved("problem.secretary-presides");
+            throw new StateConflict("problem.secretary-presides");
         }
         if (session.status() == SessionStatus.CONVENED) {
             officers.store(session, inAdvance(session, named, regular));
@@ -79,7 +79,7 @@ public class NameOfficers implements InputCommand<SessionContext, SessionOfficer
         if (regularPresides
                 && !Objects.equals(chair, before)
                 && !context.standing().chairs()) {
-            throw new StateMoved("problem.chair-is-present");
+            throw new StateConflict("problem.chair-is-present");
         }
         officers.assign(session, seats, named, clock.instant());
         return None.NONE;
@@ -104,7 +104,7 @@ public class NameOfficers implements InputCommand<SessionContext, SessionOfficer
                         candidates.getOrDefault(office, List.of()).stream()
                                 .filter(it -> it.username().equalsIgnoreCase(username.strip()))
                                 .findFirst()
-                                .orElseThrow(() -> new StateMoved("problem.officer-not-eligible." + office))
+                                .orElseThrow(() -> new StateConflict("problem.officer-not-eligible." + office))
                                 .id());
             }
         }

@@ -7,9 +7,9 @@ import org.hito.council.rule.CouncilRule;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.platform.WorkingDays;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -22,13 +22,13 @@ public class NoticePeriod {
 
     private final WorkingDays days;
     private final CommunityCalendar calendar;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
     private final Clock clock;
 
-    NoticePeriod(WorkingDays days, CommunityCalendar calendar, Moments moments, Clock clock) {
+    NoticePeriod(WorkingDays days, CommunityCalendar calendar, DateFormatter dateFormatter, Clock clock) {
         this.days = days;
         this.calendar = calendar;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
         this.clock = clock;
     }
 
@@ -43,10 +43,10 @@ public class NoticePeriod {
         return Permission.granted()
                 .unless(
                         calendar.dayOf(planned).isBefore(calendar.today()),
-                        () -> StateMoved.slip("problem.session-past"))
+                        () -> StateConflict.harmless("problem.session-past"))
                 .unless(
                         late && !rule.shortNotice(),
-                        () -> new StateMoved("problem.notice-period", moments.day(earliest(rule))))
+                        () -> new StateConflict("problem.notice-period", dateFormatter.day(earliest(rule))))
                 .unless(late && !chairs, () -> new NotAllowed("problem.short-notice-chair"));
     }
 
@@ -55,7 +55,7 @@ public class NoticePeriod {
         permission(rule, planned, chairs)
                 .unless(
                         isLate(rule, planned) && (urgency == null || urgency.isBlank()),
-                        () -> new StateMoved("problem.short-notice-grounds", moments.day(earliest(rule))))
+                        () -> new StateConflict("problem.short-notice-grounds", dateFormatter.day(earliest(rule))))
                 .require();
     }
 

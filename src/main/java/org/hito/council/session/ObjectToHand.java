@@ -8,7 +8,7 @@ import org.hito.command.InputCommand;
 import org.hito.command.None;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.springframework.core.annotation.Order;
 
 /**
@@ -49,7 +49,7 @@ public class ObjectToHand implements InputCommand<PointContext, SessionTextReque
                         .anyMatch(it -> it.seat().equals(seat.seat())
                                 && seat.wasAttendedBy(context.standing().person(), it.at())))
                 .isPresent();
-        return context.open().unless(!recorded, () -> new StateMoved("problem.no-hand"));
+        return context.open().unless(!recorded, () -> new StateConflict("problem.no-hand"));
     }
 
     @Override

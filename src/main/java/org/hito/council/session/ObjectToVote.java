@@ -15,7 +15,7 @@ import org.hito.council.round.Round;
 import org.hito.council.round.RoundContext;
 import org.hito.council.round.RoundPermissions;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 
 /** A member objects that their vote by phone was recorded wrongly, so that it does not count. */
 @CommandRoute(
@@ -48,7 +48,7 @@ public class ObjectToVote
         return context.whileVoting()
                 .unless(
                         mine(context.round(), context.reader().person()).isEmpty(),
-                        () -> new StateMoved("problem.no-phoned-vote"));
+                        () -> new StateConflict("problem.no-phoned-vote"));
     }
 
     @Override

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,7 +57,7 @@ record OfficerCorrection(Session session, SessionSeat before, SessionSeat after,
     private OfficerTerm replaced(OfficerTerm term, Instant from, @Nullable Instant until) {
         UUID person = replacement;
         if (person == null) {
-            throw new StateMoved("problem.attendance-contradicts-office");
+            throw new StateConflict("problem.attendance-contradicts-office");
         }
         Instant end = end(until);
         boolean present = session.seats().stream()
@@ -69,7 +69,7 @@ record OfficerCorrection(Session session, SessionSeat before, SessionSeat after,
                         && it.from().isBefore(end)
                         && end(it.until()).isAfter(from));
         if (!present || otherOffice) {
-            throw new StateMoved("problem.attendance-replacement");
+            throw new StateConflict("problem.attendance-replacement");
         }
         boolean regular = term.office() == Office.CHAIR
                 ? OfficerSuccession.regularChair(session.seats()).anyMatch(person::equals)

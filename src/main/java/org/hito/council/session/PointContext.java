@@ -4,7 +4,7 @@ import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.springframework.stereotype.Component;
 
 /** The subject of commands on one point of a session's agenda. */
@@ -35,8 +35,8 @@ public record PointContext(SessionContext parent, AgendaPoint point) {
         return status == null ? Permission.granted() : status.work();
     }
 
-    StateMoved wrongStatus() {
-        return new StateMoved("problem.point-is." + point.status());
+    StateConflict wrongStatus() {
+        return new StateConflict("problem.point-is." + point.status());
     }
 
     static int number(Target target) {

@@ -21,10 +21,10 @@ import org.hito.council.round.AgendaItems;
 import org.hito.council.round.RoundAccess;
 import org.hito.initiative.Team;
 import org.hito.initiative.TeamRole;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.springframework.http.HttpStatus;
 
 /** An initiative's director or professional proposes one of its items for the body's next agenda. */
@@ -57,7 +57,7 @@ public class ProposeForAgenda
     private final AgendaProposals agendaProposals;
     private final Team team;
     private final AuditLog auditLog;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final Clock clock;
 
     ProposeForAgenda(
@@ -66,14 +66,14 @@ public class ProposeForAgenda
             AgendaProposals agendaProposals,
             Team team,
             AuditLog auditLog,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             Clock clock) {
         this.items = items;
         this.access = access;
         this.agendaProposals = agendaProposals;
         this.team = team;
         this.auditLog = auditLog;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.clock = clock;
     }
 
@@ -97,7 +97,7 @@ public class ProposeForAgenda
     }
 
     private Set<UUID> led(Set<UUID> initiatives) {
-        return team.membershipsOf(currentActor.person(), initiatives).stream()
+        return team.membershipsOf(currentUser.person(), initiatives).stream()
                 .filter(it -> it.role() != TeamRole.SECRETARY)
                 .map(Team.Member::initiative)
                 .collect(Collectors.toSet());
@@ -109,19 +109,19 @@ public class ProposeForAgenda
         AgendaCandidates standing = candidate.standing();
         boolean waits = standing.waiting().stream().anyMatch(it -> it.id().equals(item.id()));
         return Permission.granted()
-                .unless(!waits, () -> new StateMoved("problem.item-not-waiting"))
+                .unless(!waits, () -> new StateConflict("problem.item-not-waiting"))
                 .unless(
                         item.initiative() == null || !standing.led().contains(item.initiative()),
                         () -> new NotAllowed("problem.team-proposes"))
-                .unless(standing.proposed().containsKey(item.id()), () -> StateMoved.slip("problem.item-proposed"));
+                .unless(standing.proposed().containsKey(item.id()), () -> StateConflict.harmless("problem.item-proposed"));
     }
 
     @Override
     public None execute(Candidate candidate) {
         Item item = candidate.item();
         UUID id = item.id();
-        if (!agendaProposals.add(id, currentActor.person(), clock.instant())) {
-            throw StateMoved.slip("problem.item-proposed");
+        if (!agendaProposals.add(id, currentUser.person(), clock.instant())) {
+            throw StateConflict.harmless("problem.item-proposed");
         }
         auditLog.record(AuditEntry.of(
                         AuditStream.initiative(Objects.requireNonNull(item.initiative())), "council.item-proposed")

@@ -16,10 +16,10 @@ import org.hito.council.round.RecalledRounds;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundAccess;
 import org.hito.initiative.Initiatives;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.task.Notices;
 import org.springframework.beans.factory.ObjectProvider;
 
@@ -45,7 +45,7 @@ public class RecallSubmission
     private final ObsoletePoints points;
     private final Initiatives initiatives;
     private final Notices notices;
-    private final CurrentActor actor;
+    private final CurrentUser currentUser;
 
     RecallSubmission(
             RoundAccess access,
@@ -54,14 +54,14 @@ public class RecallSubmission
             ObsoletePoints points,
             Initiatives initiatives,
             Notices notices,
-            CurrentActor actor) {
+            CurrentUser currentUser) {
         this.access = access;
         this.rounds = rounds;
         this.kinds = kinds;
         this.points = points;
         this.initiatives = initiatives;
         this.notices = notices;
-        this.actor = actor;
+        this.currentUser = currentUser;
     }
 
     /** Whether the round's page shows the button. */
@@ -72,7 +72,7 @@ public class RecallSubmission
 
     @Override
     public Permission permission(Submission submission) {
-        boolean submitter = submission.round().item().submitter().equals(actor.person());
+        boolean submitter = submission.round().item().submitter().equals(currentUser.person());
         return Permission.granted().unless(!submitter, () -> new NotAllowed("problem.recall-not-submitter"));
     }
 
@@ -81,14 +81,14 @@ public class RecallSubmission
         Round round = submission.round();
         Item item = round.item();
         if (!round.open() && !round.held()) {
-            return Permission.granted().unless(true, () -> new StateMoved("problem.round-closed"));
+            return Permission.granted().unless(true, () -> new StateConflict("problem.round-closed"));
         }
         UUID initiative = item.initiative();
         return (initiative == null
                         ? Permission.granted()
                         : initiatives.status(initiative).work())
-                .unless(kind(item).isEmpty(), () -> new StateMoved("problem.recall-not-possible"))
-                .unless(rounds.hasBegun(item.id()), () -> new StateMoved("problem.recall-too-late"));
+                .unless(kind(item).isEmpty(), () -> new StateConflict("problem.recall-not-possible"))
+                .unless(rounds.hasBegun(item.id()), () -> new StateConflict("problem.recall-too-late"));
     }
 
     @Override

@@ -25,7 +25,7 @@ import org.hito.platform.Ids;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.task.Notices;
 import org.jspecify.annotations.Nullable;
 
@@ -85,10 +85,10 @@ public class RecordPhonedVote
     public Permission precondition(RoundContext context) {
         Round round = context.round();
         return Permission.granted()
-                .unless(!isOpenInWriting(context), () -> new StateMoved("problem.round-closed"))
-                .unless(round.item().choice() != null, () -> new StateMoved("problem.choice-by-hand"))
-                .unless(round.secret(), () -> new StateMoved("problem.secret-vote"))
-                .unless(free(round).isEmpty(), () -> new StateMoved("problem.seat-does-not-vote"));
+                .unless(!isOpenInWriting(context), () -> new StateConflict("problem.round-closed"))
+                .unless(round.item().choice() != null, () -> new StateConflict("problem.choice-by-hand"))
+                .unless(round.secret(), () -> new StateConflict("problem.secret-vote"))
+                .unless(free(round).isEmpty(), () -> new StateConflict("problem.seat-does-not-vote"));
     }
 
     @Override
@@ -117,7 +117,7 @@ public class RecordPhonedVote
                 .findFirst()
                 .orElseThrow(() -> new NotFound("problem.seat-not-found"));
         if (!free(round).contains(seatId)) {
-            throw new StateMoved(seat.voted() ? "problem.seat-has-voted" : "problem.seat-does-not-vote");
+            throw new StateConflict(seat.voted() ? "problem.seat-has-voted" : "problem.seat-does-not-vote");
         }
         UUID holder = Objects.requireNonNull(seat.holder());
         votes.put(round.id(), new PhonedVote(seatId, holder, vote, grounds, reader.person(), reader.now(), null));

@@ -6,7 +6,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
-import org.hito.platform.ReadOnce;
+import org.hito.platform.RequestCache;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -55,7 +55,7 @@ class ServedBodies {
         if (person.service() || (!secretary && !person.has(Role.DIRECTOR) && !person.has(Role.PROFESSIONAL))) {
             return List.of();
         }
-        return ReadOnce.read(new ServedBy(person.id()), () -> jdbc.sql(SERVED)
+        return RequestCache.read(new ServedBy(person.id()), () -> jdbc.sql(SERVED)
                 .param("secretary", secretary)
                 .param("person", person.id())
                 .query(Served.class)

@@ -20,11 +20,11 @@ import org.hito.identity.Role;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Team;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
-import org.hito.platform.past.Past;
+import org.hito.platform.past.AsOfReader;
 import org.springframework.stereotype.Component;
 
 /**
@@ -41,8 +41,8 @@ public class SessionAccess {
     private final Initiatives initiatives;
     private final InitiativeAccess access;
     private final People people;
-    private final CurrentActor currentActor;
-    private final Past past;
+    private final CurrentUser currentUser;
+    private final AsOfReader asOfReader;
     private final ServedBodies served;
     private final Team team;
 
@@ -53,8 +53,8 @@ public class SessionAccess {
             Initiatives initiatives,
             InitiativeAccess access,
             People people,
-            CurrentActor currentActor,
-            Past past,
+            CurrentUser currentUser,
+            AsOfReader asOfReader,
             ServedBodies served,
             Team team) {
         this.table = table;
@@ -63,15 +63,15 @@ public class SessionAccess {
         this.initiatives = initiatives;
         this.access = access;
         this.people = people;
-        this.currentActor = currentActor;
-        this.past = past;
+        this.currentUser = currentUser;
+        this.asOfReader = asOfReader;
         this.served = served;
         this.team = team;
     }
 
     /** Returns the session if the current user may see it. */
     public Session visible(UUID id) {
-        return past.there("council_session", id, () -> requireVisible(table.get(id)));
+        return asOfReader.readExisting("council_session", id, () -> requireVisible(table.get(id)));
     }
 
     public boolean sees(UUID id) {
@@ -93,7 +93,7 @@ public class SessionAccess {
 
     /** Loads the current user's roles in the session. */
     public SessionRoles standing(Session session) {
-        UUID person = currentActor.person();
+        UUID person = currentUser.person();
         boolean regularChair = chairs(session.body());
         boolean regularSecretary = session.secretary().equals(person) && takesMinutes(people.current(), session);
         Officers serving = session.started() == null ? Officers.NONE : session.officers();
@@ -121,7 +121,7 @@ public class SessionAccess {
     }
 
     public boolean chairs(UUID body) {
-        return bodies.seatsOf(currentActor.person()).stream()
+        return bodies.seatsOf(currentUser.person()).stream()
                 .anyMatch(it -> it.body().equals(body) && it.position().equals(Position.CHAIR.name()));
     }
 

@@ -5,7 +5,7 @@ import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.springframework.stereotype.Component;
 
 /** The subject of commands on a session: the session, and the current user's part in it. */
@@ -29,7 +29,7 @@ public record SessionContext(Session session, SessionRoles standing) {
         return Permission.granted()
                 .unless(
                         !List.of(allowed).contains(session.status()),
-                        () -> new StateMoved("problem.session-is." + session.status()));
+                        () -> new StateConflict("problem.session-is." + session.status()));
     }
 
     Permission notEnded() {
@@ -37,7 +37,7 @@ public record SessionContext(Session session, SessionRoles standing) {
     }
 
     Permission noPointOpen() {
-        return Permission.granted().unless(session.openPoint(), it -> new StateMoved("problem.point-open", it.place()));
+        return Permission.granted().unless(session.openPoint(), it -> new StateConflict("problem.point-open", it.place()));
     }
 
     @Component

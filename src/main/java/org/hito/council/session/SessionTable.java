@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.UUID;
 import org.hito.council.item.ItemKind;
 import org.hito.platform.NotFound;
-import org.hito.platform.ReadOnce;
+import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
-import org.hito.platform.StoredWord;
+import org.hito.platform.StoredEnum;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -88,7 +88,7 @@ class SessionTable {
     }
 
     boolean hasSecretaryLeft(UUID session) {
-        return ReadOnce.read(new SecretaryLeft(session), () -> jdbc.sql(
+        return RequestCache.read(new SecretaryLeft(session), () -> jdbc.sql(
                         "SELECT EXISTS (SELECT 1 FROM council_session WHERE id = ? AND secretary_left)")
                 .param(session)
                 .query(Boolean.class)
@@ -135,7 +135,7 @@ class SessionTable {
                 id,
                 uuid(row, "body"),
                 uuid(row, "secretary"),
-                StoredWord.of(SessionMode.class, row.getString("mode")),
+                StoredEnum.of(SessionMode.class, row.getString("mode")),
                 row.getString("place"),
                 row.getString("notice"),
                 row.getBoolean("second_call"),
@@ -143,7 +143,7 @@ class SessionTable {
                 row.getTimestamp("convened_at").toInstant(),
                 row.getTimestamp("planned").toInstant(),
                 row.getInt("minutes"),
-                StoredWord.of(SessionStatus.class, row.getString("status")),
+                StoredEnum.of(SessionStatus.class, row.getString("status")),
                 instant(row, "started"),
                 instant(row, "ended"),
                 row.getObject("ended_by", UUID.class),
@@ -154,7 +154,7 @@ class SessionTable {
                 row.getInt("revision"),
                 OFFICERS.mapRow(row, 0),
                 new Formalities(
-                        row.getString("type") == null ? null : StoredWord.of(SessionType.class, row.getString("type")),
+                        row.getString("type") == null ? null : StoredEnum.of(SessionType.class, row.getString("type")),
                         row.getBoolean("agenda_approved")));
     }
 
@@ -180,10 +180,10 @@ class SessionTable {
                         row.getInt("number"),
                         uuid(row, "item"),
                         row.getString("title"),
-                        StoredWord.of(ItemKind.class, row.getString("kind")),
+                        StoredEnum.of(ItemKind.class, row.getString("kind")),
                         row.getObject("initiative", UUID.class),
                         row.getBoolean("only_in_session"),
-                        StoredWord.of(AgendaStatus.class, row.getString("status")),
+                        StoredEnum.of(AgendaStatus.class, row.getString("status")),
                         row.getObject("round", UUID.class),
                         row.getInt("present"),
                         row.getInt("needed"),

@@ -9,10 +9,10 @@ import org.hito.council.round.CastBallot.BallotContent;
 import org.hito.council.round.RollSeat;
 import org.hito.council.round.Round;
 import org.hito.council.round.SessionRounds;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -27,15 +27,15 @@ public class ShowHands {
     private final SessionAccess access;
     private final SessionWriter writer;
     private final SessionRounds rounds;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final Clock clock;
 
     ShowHands(
-            SessionAccess access, SessionWriter writer, SessionRounds rounds, CurrentActor currentActor, Clock clock) {
+            SessionAccess access, SessionWriter writer, SessionRounds rounds, CurrentUser currentUser, Clock clock) {
         this.access = access;
         this.writer = writer;
         this.rounds = rounds;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.clock = clock;
     }
 
@@ -46,8 +46,8 @@ public class ShowHands {
                 .organiser()
                 .and(context.open())
                 .and(context.initiativeActive())
-                .unless(context.point().heard(), () -> new StateMoved("problem.point-heard"))
-                .unless(context.standing().secret(), () -> new StateMoved("problem.secret-vote"));
+                .unless(context.point().heard(), () -> new StateConflict("problem.point-heard"))
+                .unless(context.standing().secret(), () -> new StateConflict("problem.secret-vote"));
     }
 
     @Transactional
@@ -79,9 +79,9 @@ public class ShowHands {
         boolean byHand = Objects.equals(rolled.voter(), seat.person())
                 && point.hands().stream().anyMatch(it -> it.seat().equals(seat.seat()) && it.stands(rolled.ballot()));
         return Permission.granted()
-                .unless(!seat.present(), () -> new StateMoved("problem.seat-not-present", seat.institution()))
-                .unless(!rolled.votesInRoom(), () -> new StateMoved("problem.seat-does-not-vote"))
-                .unless(rolled.voted() && !byHand, () -> new StateMoved("problem.seat-has-voted"));
+                .unless(!seat.present(), () -> new StateConflict("problem.seat-not-present", seat.institution()))
+                .unless(!rolled.votesInRoom(), () -> new StateConflict("problem.seat-does-not-vote"))
+                .unless(rolled.voted() && !byHand, () -> new StateConflict("problem.seat-has-voted"));
     }
 
     private ShownHand shown(Hand hand, Instant now) {
@@ -89,7 +89,7 @@ public class ShowHands {
                 hand.seat(),
                 hand.said().vote(),
                 hand.said().chosen().size() == 1 ? hand.said().chosen().get(0) : null,
-                currentActor.person(),
+                currentUser.person(),
                 now,
                 null,
                 null);

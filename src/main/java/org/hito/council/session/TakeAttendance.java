@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 import org.hito.council.body.Position;
 import org.hito.council.round.NoteAttendance;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
-import org.hito.platform.web.Moments;
+import org.hito.platform.StateConflict;
+import org.hito.platform.web.DateFormatter;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -30,7 +30,7 @@ public class TakeAttendance {
     private final SessionRoll roll;
     private final NoteAttendance noteAttendance;
     private final SessionOfficers officers;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
     private final Clock clock;
 
     TakeAttendance(
@@ -41,7 +41,7 @@ public class TakeAttendance {
             SessionRoll roll,
             NoteAttendance noteAttendance,
             SessionOfficers officers,
-            Moments moments,
+            DateFormatter dateFormatter,
             Clock clock) {
         this.access = access;
         this.writer = writer;
@@ -50,7 +50,7 @@ public class TakeAttendance {
         this.roll = roll;
         this.noteAttendance = noteAttendance;
         this.officers = officers;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
         this.clock = clock;
     }
 
@@ -144,7 +144,7 @@ public class TakeAttendance {
                     case IN_PERSON, REMOTE -> seat.holder() != null;
                 };
         if (!possible) {
-            throw new StateMoved("problem.cannot-attend." + mode, seat.institution());
+            throw new StateConflict("problem.cannot-attend." + mode, seat.institution());
         }
     }
 
@@ -153,7 +153,7 @@ public class TakeAttendance {
         if (seat.position() == Position.CHAIR
                 && mode == AttendanceMode.SUBSTITUTE
                 && session.currentSecretary().equals(seat.substitute())) {
-            throw new StateMoved("problem.secretary-presides");
+            throw new StateConflict("problem.secretary-presides");
         }
     }
 
@@ -161,7 +161,7 @@ public class TakeAttendance {
         boolean early = session.isEarly(clock.instant());
         boolean everybody = seats.stream().allMatch(it -> it.holder() == null || it.present());
         if (early && !everybody) {
-            throw new StateMoved("problem.session-early", moments.moment(session.planned()));
+            throw new StateConflict("problem.session-early", dateFormatter.moment(session.planned()));
         }
     }
 }

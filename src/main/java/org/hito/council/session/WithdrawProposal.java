@@ -13,10 +13,10 @@ import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.council.item.Item;
 import org.hito.council.round.RoundAccess;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 
@@ -39,22 +39,22 @@ public class WithdrawProposal
     private final RoundAccess access;
     private final AgendaProposals agendaProposals;
     private final AuditLog auditLog;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
 
-    WithdrawProposal(RoundAccess access, AgendaProposals agendaProposals, AuditLog auditLog, CurrentActor currentActor) {
+    WithdrawProposal(RoundAccess access, AgendaProposals agendaProposals, AuditLog auditLog, CurrentUser currentUser) {
         this.access = access;
         this.agendaProposals = agendaProposals;
         this.auditLog = auditLog;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
     }
 
     @Override
     public Permission permission(Proposed proposed) {
         AgendaProposal proposal = proposed.proposal();
         return Permission.granted()
-                .unless(proposal == null, () -> new StateMoved("problem.item-not-proposed"))
+                .unless(proposal == null, () -> new StateConflict("problem.item-not-proposed"))
                 .unless(
-                        proposal != null && !proposal.person().equals(currentActor.person()),
+                        proposal != null && !proposal.person().equals(currentUser.person()),
                         () -> new NotAllowed("problem.proposal-of-another"));
     }
 

@@ -12,7 +12,7 @@ import org.hito.council.session.Office;
 import org.hito.council.session.OfficerTerm;
 import org.hito.council.session.Officers;
 import org.hito.council.session.SessionAccess;
-import org.hito.platform.ReadOnce;
+import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -71,7 +71,7 @@ class RoundSessionQueries implements SessionLookup {
 
     @Override
     public Optional<SessionPresence> room(UUID round) {
-        List<SeatInRoom> seats = ReadOnce.read(new RoomOf(round), () -> jdbc.sql(
+        List<SeatInRoom> seats = RequestCache.read(new RoomOf(round), () -> jdbc.sql(
                         """
                         SELECT m.officers, s.seat, CASE WHEN s.gone IS NULL THEN s.person END AS person
                         FROM council_session_point p JOIN council_session m ON m.id = p.session

@@ -11,7 +11,7 @@ import org.hito.council.round.CloseRound;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
 import org.hito.council.round.RoundContextLoader;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.workflow.task.AwaitedAct;
 import org.hito.workflow.task.AwaitedActs;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -36,7 +36,7 @@ class VotesWithoutQuorum implements AwaitedActs {
     private final RoundList rounds;
     private final RoundContextLoader standings;
     private final ItemTitles titles;
-    private final CurrentActor actor;
+    private final CurrentUser currentUser;
     private final Commands commands;
 
     VotesWithoutQuorum(
@@ -45,20 +45,20 @@ class VotesWithoutQuorum implements AwaitedActs {
             RoundList rounds,
             RoundContextLoader standings,
             ItemTitles titles,
-            CurrentActor actor,
+            CurrentUser currentUser,
             Commands commands) {
         this.jdbc = jdbc;
         this.bodies = bodies;
         this.rounds = rounds;
         this.standings = standings;
         this.titles = titles;
-        this.actor = actor;
+        this.currentUser = currentUser;
         this.commands = commands;
     }
 
     @Override
     public List<AwaitedAct> mine() {
-        Set<UUID> chaired = bodies.chairedBy(actor.person());
+        Set<UUID> chaired = bodies.chairedBy(currentUser.person());
         return chaired.isEmpty()
                 ? List.of()
                 : rounds

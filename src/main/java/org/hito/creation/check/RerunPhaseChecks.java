@@ -5,7 +5,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.council.rule.RuleMessage;
 import org.hito.initiative.Phase;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
@@ -55,10 +55,10 @@ public class RerunPhaseChecks {
                 .map(it -> it.in(messages, LocaleContextHolder.getLocale()))
                 .collect(Collectors.joining(" "));
         if (!opened.isEmpty()) {
-            throw new StateMoved("problem.correction-opens-gaps", opened);
+            throw new StateConflict("problem.correction-opens-gaps", opened);
         }
         if (after.size() < before.size()) {
-            throw new StateMoved("problem.correction-closes-gaps");
+            throw new StateConflict("problem.correction-closes-gaps");
         }
     }
 }

@@ -15,7 +15,7 @@ import org.hito.initiative.InitiativeLocks;
 import org.hito.initiative.TeamMembership;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 
@@ -56,7 +56,7 @@ public class AddTeamMember
     @Override
     public Permission permission(DirectedInitiative subject) {
         return directorChangeAccess.permissionToChangeTeam(subject.initiative())
-                .unless(!subject.initiative().status().open(), () -> new StateMoved("problem.initiative-is.CLOSED"));
+                .unless(!subject.initiative().status().open(), () -> new StateConflict("problem.initiative-is.CLOSED"));
     }
 
     @Override

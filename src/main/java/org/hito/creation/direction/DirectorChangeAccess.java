@@ -18,7 +18,7 @@ import org.hito.initiative.Team;
 import org.hito.platform.BadInput;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.springframework.stereotype.Component;
 
 /**
@@ -78,7 +78,7 @@ public class DirectorChangeAccess implements SubjectLoader<DirectedInitiative> {
     Permission permissionToEnd(Initiative initiative) {
         UUID standIn = initiative.standIn();
         return open(initiative)
-                .unless(standIn == null, () -> new StateMoved("problem.nobody-stands-in"))
+                .unless(standIn == null, () -> new StateConflict("problem.nobody-stands-in"))
                 .unless(
                         !mayNameDirector(initiative) && !people.current().id().equals(standIn),
                         () -> new NotAllowed("problem.not-naming-directors"));
@@ -88,7 +88,7 @@ public class DirectorChangeAccess implements SubjectLoader<DirectedInitiative> {
         return Permission.granted()
                 .unless(
                         initiative.status() == InitiativeStatus.CLOSED,
-                        () -> new StateMoved("problem.initiative-is.CLOSED"));
+                        () -> new StateConflict("problem.initiative-is.CLOSED"));
     }
 
     /** Whether the person is the director and has not left the team. An acting director is not. */

@@ -10,7 +10,7 @@ import org.hito.council.body.Position;
 import org.hito.council.body.Seat;
 import org.hito.initiative.Initiative;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -32,10 +32,10 @@ public class DirectorSeatConflicts {
                 .filter(it -> it.position() == Position.CHAIR)
                 .isPresent();
         return Permission.granted()
-                .unless(presides, () -> new StateMoved("problem.chair-directs"))
+                .unless(presides, () -> new StateConflict("problem.chair-directs"))
                 .unless(
                         seat(initiative.advisoryBody(), person).isPresent(),
-                        () -> new StateMoved("problem.adviser-directs"));
+                        () -> new StateConflict("problem.adviser-directs"));
     }
 
     /** The people who cannot direct the initiative while they hold their seats. */

@@ -18,7 +18,7 @@ import org.hito.initiative.DirectorChangeKind;
 import org.hito.initiative.Initiative;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
@@ -103,7 +103,7 @@ public class NameDirector implements FormCommand<DirectedInitiative, DirectedIni
         seats.permission(initiative, person)
                 .unless(
                         form.kind() == DirectorChangeKind.STAND_IN && person.equals(initiative.director()),
-                        () -> new StateMoved("problem.former-director-stands-in"))
+                        () -> new StateConflict("problem.former-director-stands-in"))
                 .require();
         handOverInitiative.to(initiative, person, form.kind() == DirectorChangeKind.STAND_IN ? form.until() : null, form.grounds());
         return directorChangeAccess.changed(initiative);

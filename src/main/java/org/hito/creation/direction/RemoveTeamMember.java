@@ -19,7 +19,7 @@ import org.hito.initiative.TeamRole;
 import org.hito.platform.BadInput;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.springframework.http.HttpStatus;
 
 /** Removes a professional or a secretary from the team, and hands their open work to a colleague. */
@@ -89,7 +89,7 @@ public class RemoveTeamMember
                 .filter(TeamRole.STAFF::contains)
                 .toList();
         if (held.isEmpty()) {
-            throw new StateMoved("problem.team-remove-director");
+            throw new StateConflict("problem.team-remove-director");
         }
         List<TeamRole> ending = held.stream()
                 .filter(it -> removal.role().isEmpty() || it.name().equals(removal.role()))

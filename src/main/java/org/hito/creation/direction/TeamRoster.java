@@ -17,7 +17,7 @@ import org.hito.initiative.TeamGaps;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.springframework.stereotype.Component;
 
 /** The team of an initiative as the API and the page list it, and the people who can join it. */
@@ -85,14 +85,14 @@ public class TeamRoster {
                 .unless(
                         person.id().equals(people.current().id()) && !directorChangeAccess.leads(initiative),
                         () -> new NotAllowed("problem.team-self"))
-                .unless(person.has(Role.AUDITOR), () -> new StateMoved("problem.team-auditor", name))
+                .unless(person.has(Role.AUDITOR), () -> new StateConflict("problem.team-auditor", name))
                 .unless(
                         advisers != null && access.bodiesOf(person.id()).contains(advisers),
-                        () -> new StateMoved("problem.team-adviser", name))
-                .unless(!person.enabled(), () -> new StateMoved("problem.team-disabled", name))
-                .unless(!TeamGaps.isActive(person, role), () -> new StateMoved("problem.team-role." + role, name))
+                        () -> new StateConflict("problem.team-adviser", name))
+                .unless(!person.enabled(), () -> new StateConflict("problem.team-disabled", name))
+                .unless(!TeamGaps.isActive(person, role), () -> new StateConflict("problem.team-role." + role, name))
                 .unless(
                         team.holds(initiative.id(), person.id(), role),
-                        () -> StateMoved.slip("problem.team-member-already", name));
+                        () -> StateConflict.harmless("problem.team-member-already", name));
     }
 }

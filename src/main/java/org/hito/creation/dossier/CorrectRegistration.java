@@ -16,7 +16,7 @@ import org.hito.initiative.Initiatives;
 import org.hito.initiative.Phase;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.BadInput;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 import org.hito.workflow.correction.AnswerChanges;
@@ -54,7 +54,7 @@ class CorrectRegistration {
     private final Initiatives initiatives;
     private final InitiativeAccess access;
     private final AuditLog auditLog;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final JsonMapper json;
     private final Clock clock;
 
@@ -68,7 +68,7 @@ class CorrectRegistration {
             Initiatives initiatives,
             InitiativeAccess access,
             AuditLog auditLog,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             JsonMapper json,
             Clock clock) {
         this.registrations = registrations;
@@ -80,7 +80,7 @@ class CorrectRegistration {
         this.initiatives = initiatives;
         this.access = access;
         this.auditLog = auditLog;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.json = json;
         this.clock = clock;
     }
@@ -159,7 +159,7 @@ class CorrectRegistration {
             return it;
         });
         Instant now = clock.instant();
-        registrations.correct(id, after, currentActor.person(), now);
+        registrations.correct(id, after, currentUser.person(), now);
         auditLog.record(AuditEntry.of(AuditStream.initiative(id), "initiative.registration-corrected")
                 .with("form", Registrations.FORM)
                 .with("grounds", grounds)

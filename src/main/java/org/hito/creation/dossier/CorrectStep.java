@@ -16,7 +16,7 @@ import org.hito.initiative.Phase;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.correction.AnswersCorrected;
 import org.hito.workflow.correction.CorrectForm;
 import org.hito.workflow.task.FormEntry;
@@ -77,10 +77,10 @@ class CorrectStep {
                 .and(PhaseCorrectionRule.permission(initiative, phase))
                 .unless(
                         isOneOfSeveral(step) || !forms.follows(step.form()),
-                        () -> new StateMoved("problem.correction-has-followed"))
+                        () -> new StateConflict("problem.correction-has-followed"))
                 .unless(
                         step.form().equals(ADVISED) && advised(initiative, phase),
-                        () -> new StateMoved("problem.correction-advised"));
+                        () -> new StateConflict("problem.correction-advised"));
     }
 
     /** A correction names a form, so it cannot choose between the answers of several members or foundings. */

@@ -10,7 +10,7 @@ import org.hito.form.FormValue;
 import org.hito.initiative.Initiative;
 import org.hito.platform.PdfPrinter;
 import org.hito.platform.PdfSheet;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
@@ -29,12 +29,12 @@ public class DossierPdf {
 
     private final ReadDossier read;
     private final PdfPrinter printer;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
 
-    DossierPdf(ReadDossier read, PdfPrinter printer, Moments moments) {
+    DossierPdf(ReadDossier read, PdfPrinter printer, DateFormatter dateFormatter) {
         this.read = read;
         this.printer = printer;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
     }
 
     /** The same bytes for the same submission and language. */
@@ -47,12 +47,12 @@ public class DossierPdf {
         values.put("reference", initiative.reference());
         values.put("dossier", dossier);
         values.put("frozen", frozen);
-        values.put("at", moments.moment(frozen.at()));
+        values.put("at", dateFormatter.moment(frozen.at()));
         values.put("widest", WIDEST);
         values.put(
                 "heard",
                 dossier.opinions().stream()
-                        .map(it -> new PrintedConsultation(it, moments.day(it.closedAt())))
+                        .map(it -> new PrintedConsultation(it, dateFormatter.day(it.closedAt())))
                         .toList());
         values.put("chapters", dossier.sections().stream().map(this::chapter).toList());
         UUID paper = UUID.nameUUIDFromBytes((frozen.id() + language.getLanguage()).getBytes(StandardCharsets.UTF_8));
@@ -60,6 +60,6 @@ public class DossierPdf {
     }
 
     private Chapter chapter(DossierView.Section section) {
-        return new Chapter(section.title(), section.author() + ", " + moments.day(section.at()), section.values());
+        return new Chapter(section.title(), section.author() + ", " + dateFormatter.day(section.at()), section.values());
     }
 }

@@ -10,7 +10,7 @@ import java.util.UUID;
 import org.hito.document.DocumentView;
 import org.hito.document.FrozenFiles;
 import org.hito.initiative.Phase;
-import org.hito.platform.ReadOnce;
+import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -48,7 +48,7 @@ public class FrozenDossiers implements FrozenFiles {
 
     /** All submissions of an initiative, oldest first. */
     public List<FrozenDossier> of(UUID initiative) {
-        return ReadOnce.read(new SubmittedBy(initiative), () -> jdbc.sql(
+        return RequestCache.read(new SubmittedBy(initiative), () -> jdbc.sql(
                         "SELECT * FROM creation_dossier WHERE initiative = ? ORDER BY at, id")
                 .param(initiative)
                 .query(ROW)

@@ -7,7 +7,7 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.correction.Correctable;
 import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.TaskForms;
@@ -90,7 +90,7 @@ class InitiativeCorrections implements Correctable<Initiative> {
     @Override
     public UUID correct(Initiative initiative, FormInput input, String grounds) {
         if (input.validate(ObjectNode.class).equals(input.form().initial())) {
-            throw StateMoved.slip("problem.record-unchanged");
+            throw StateConflict.harmless("problem.record-unchanged");
         }
         registration.describe(initiative.id(), input, grounds);
         return initiative.id();

@@ -7,7 +7,7 @@ import java.util.UUID;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.RegisteredParticipant;
 import org.hito.organisation.register.Standing;
-import org.hito.platform.SearchWords;
+import org.hito.platform.SearchPatterns;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 
@@ -28,13 +28,13 @@ public class NonAdmittedFirmFinder {
         dossier.sections().forEach(it -> collect(it.data(), words));
         return register.of(initiative).stream()
                 .filter(it -> OUTSIDE.contains(it.standing()))
-                .filter(it -> words.contains(SearchWords.plain(it.actor().name())))
+                .filter(it -> words.contains(SearchPatterns.plain(it.actor().name())))
                 .toList();
     }
 
     private static void collect(JsonNode data, Set<String> words) {
         if (data.isString()) {
-            words.add(SearchWords.plain(data.asString()));
+            words.add(SearchPatterns.plain(data.asString()));
         }
         data.forEach(it -> collect(it, words));
     }

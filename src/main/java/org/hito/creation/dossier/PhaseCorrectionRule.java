@@ -3,7 +3,7 @@ package org.hito.creation.dossier;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Phase;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 
 /** Allows corrections to a phase's answers until its milestone is submitted to the council, and again after it is returned. */
 final class PhaseCorrectionRule {
@@ -16,6 +16,6 @@ final class PhaseCorrectionRule {
                 .work()
                 .unless(
                         !initiative.milestone(phase).status().open(),
-                        () -> new StateMoved("problem.correction-submitted", phase.number()));
+                        () -> new StateConflict("problem.correction-submitted", phase.number()));
     }
 }

@@ -24,7 +24,7 @@ import org.hito.identity.PersonView;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Phase;
 import org.hito.organisation.register.FormerNames;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -168,8 +168,8 @@ public class ReadDossier {
         return renamed.isEmpty()
                 ? data
                 : NamedOrganisations.renamed(schema, data, typed -> {
-                    String now = renamed.get(PlainName.of(typed));
-                    return now == null || PlainName.of(now).equals(PlainName.of(typed))
+                    String now = renamed.get(NameNormaliser.of(typed));
+                    return now == null || NameNormaliser.of(now).equals(NameNormaliser.of(typed))
                             ? typed
                             : messages.getMessage("creation.dossier.called-now", new Object[] {now, typed}, locale());
                 });

@@ -8,8 +8,8 @@ import org.hito.annulment.batch.ImportApproval;
 import org.hito.annulment.batch.ImportBatch;
 import org.hito.council.round.RoundsOfInitiative;
 import org.hito.initiative.Initiatives;
-import org.hito.platform.CurrentActor;
-import org.hito.platform.StateMoved;
+import org.hito.platform.CurrentUser;
+import org.hito.platform.StateConflict;
 import org.springframework.stereotype.Component;
 
 /** Only the council annuls a workbook that it has confirmed. Annulling any other withdraws its open vote. */
@@ -25,7 +25,7 @@ class ConfirmedImports implements ImportApproval {
     private final RequestImportConfirmation ask;
     private final RoundsOfInitiative rounds;
     private final Initiatives initiatives;
-    private final CurrentActor actor;
+    private final CurrentUser currentUser;
 
     ConfirmedImports(
             ImportedWorkbooks imports,
@@ -34,14 +34,14 @@ class ConfirmedImports implements ImportApproval {
             RequestImportConfirmation ask,
             RoundsOfInitiative rounds,
             Initiatives initiatives,
-            CurrentActor actor) {
+            CurrentUser currentUser) {
         this.imports = imports;
         this.arrivals = arrivals;
         this.questions = questions;
         this.ask = ask;
         this.rounds = rounds;
         this.initiatives = initiatives;
-        this.actor = actor;
+        this.currentUser = currentUser;
     }
 
     @Override
@@ -55,10 +55,10 @@ class ConfirmedImports implements ImportApproval {
     public UUID ask(ImportBatch batch, String grounds) {
         ImportedWorkbook past = imports.find(batch.id()).orElseThrow();
         if (past.annulmentItem() != null) {
-            throw StateMoved.slip("problem.past-annulment-asked");
+            throw StateConflict.harmless("problem.past-annulment-asked");
         }
         UUID item = questions.askToAnnul(initiatives.get(past.initiative()), past, grounds);
-        imports.annulmentAsked(batch.id(), item, grounds, actor.person());
+        imports.annulmentAsked(batch.id(), item, grounds, currentUser.person());
         return item;
     }
 

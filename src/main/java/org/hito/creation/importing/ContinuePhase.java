@@ -20,9 +20,9 @@ import org.hito.initiative.Initiatives;
 import org.hito.initiative.Phase;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.migration.StepSkips;
 import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
@@ -86,7 +86,7 @@ public class ContinuePhase implements FormCommand<InitiativeImportContext, Initi
     private final StepSkips skips;
     private final FormEntries entries;
     private final CommunityCalendar calendar;
-    private final CurrentActor actor;
+    private final CurrentUser currentUser;
     private final Clock clock;
     private final AuditLog auditLog;
     private final MessageSource texts;
@@ -97,7 +97,7 @@ public class ContinuePhase implements FormCommand<InitiativeImportContext, Initi
             StepSkips skips,
             FormEntries entries,
             CommunityCalendar calendar,
-            CurrentActor actor,
+            CurrentUser currentUser,
             Clock clock,
             AuditLog auditLog,
             MessageSource texts) {
@@ -106,7 +106,7 @@ public class ContinuePhase implements FormCommand<InitiativeImportContext, Initi
         this.skips = skips;
         this.entries = entries;
         this.calendar = calendar;
-        this.actor = actor;
+        this.currentUser = currentUser;
         this.clock = clock;
         this.auditLog = auditLog;
         this.texts = texts;
@@ -124,7 +124,7 @@ public class ContinuePhase implements FormCommand<InitiativeImportContext, Initi
         Initiative initiative = subject.initiative();
         boolean attached = entries.newest(initiative.id(), "attach-study").isPresent();
         return Permission.granted()
-                .unless(attached || steps(subject).isEmpty(), () -> new StateMoved("problem.arrival-no-steps"));
+                .unless(attached || steps(subject).isEmpty(), () -> new StateConflict("problem.arrival-no-steps"));
     }
 
     /** Empty once the milestone of that phase has been submitted. */
@@ -162,7 +162,7 @@ public class ContinuePhase implements FormCommand<InitiativeImportContext, Initi
         String process = PhaseModels.process(Objects.requireNonNull(initiativeImport.phase()));
         ObjectNode shown = input.data().deepCopy();
         shown.remove(LAST_STEP);
-        entries.bring(id, process, input.form().form(), shown, actor.person(), clock.instant());
+        entries.bring(id, process, input.form().form(), shown, currentUser.person(), clock.instant());
         auditLog.record(AuditEntry.of(AuditStream.initiative(id), EVENT)
                 .with("study", study.study())
                 .with("day", study.finishedOn().toString())

@@ -17,7 +17,7 @@ import org.hito.initiative.InitiativeFormalised;
 import org.hito.initiative.InitiativeImportCorrected;
 import org.hito.initiative.Phase;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.engine.Processes;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -69,11 +69,11 @@ class CorrectImportedPhase {
                 .unless(
                         initiative.milestones().stream().anyMatch(it -> it.round() > 0)
                                 || rounds.askedAboutYears(initiative.id()),
-                        () -> new StateMoved("problem.arrival-decided-here"))
+                        () -> new StateConflict("problem.arrival-decided-here"))
                 .unless(
                         imports.of(initiative.id()).stream()
                                 .anyMatch(it -> !it.summary().isEmpty()),
-                        () -> new StateMoved("problem.arrival-has-past"));
+                        () -> new StateConflict("problem.arrival-has-past"));
     }
 
     /**

@@ -27,7 +27,7 @@ import org.hito.initiative.Phase;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.BadInput;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
@@ -145,11 +145,11 @@ public class CorrectInitiativeImport implements FormCommand<InitiativeImportCont
                                 && !(initiativeImport.item() != null
                                         && initiativeImport.confirmation() == InitiativeImport.Confirmation.ASKED
                                         && rounds.canBeTakenBack(initiativeImport.item())),
-                        () -> new StateMoved("problem.arrival-confirmed"))
+                        () -> new StateConflict("problem.arrival-confirmed"))
                 .unless(
                         initiativeImport.passed().isEmpty()
                                 && !place.permission(initiative).isGranted(),
-                        () -> new StateMoved("problem.arrival-nothing-passed"));
+                        () -> new StateConflict("problem.arrival-nothing-passed"));
     }
 
     @Override

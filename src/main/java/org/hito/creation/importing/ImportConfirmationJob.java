@@ -7,8 +7,8 @@ import java.util.UUID;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Seat;
 import org.hito.initiative.Initiatives;
-import org.hito.platform.Actor;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.ActingUser;
+import org.hito.platform.CurrentUser;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
@@ -24,7 +24,7 @@ public class ImportConfirmationJob {
     private final RequestImportConfirmation ask;
     private final Initiatives initiatives;
     private final Bodies bodies;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private Map<UUID, List<Seat>> before = Map.of();
 
     ImportConfirmationJob(
@@ -32,12 +32,12 @@ public class ImportConfirmationJob {
             RequestImportConfirmation ask,
             Initiatives initiatives,
             Bodies bodies,
-            CurrentActor currentActor) {
+            CurrentUser currentUser) {
         this.arrivals = arrivals;
         this.ask = ask;
         this.initiatives = initiatives;
         this.bodies = bodies;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
     }
 
     @Scheduled(initialDelayString = "5m", fixedDelayString = "1h")
@@ -52,7 +52,7 @@ public class ImportConfirmationJob {
                 })
                 .toList();
         before = now;
-        currentActor.as(Actor.PROCESS, () -> {
+        currentUser.as(ActingUser.PROCESS, () -> {
             ready.forEach(ask::askAutomatically);
             return ready;
         });

@@ -11,7 +11,7 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.initiative.Initiatives;
 import org.hito.organisation.register.Organisations;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 import org.hito.platform.TaxId;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -77,7 +77,7 @@ public class ImportNameWarnings {
     }
 
     private static String plain(String name) {
-        return PlainName.withoutLegalForm(name);
+        return NameNormaliser.withoutLegalForm(name);
     }
 
     private String text(String key, Object... args) {

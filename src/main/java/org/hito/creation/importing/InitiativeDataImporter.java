@@ -14,8 +14,8 @@ import org.hito.organisation.register.OrganisationFacts;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.ParticipantTaxIds;
 import org.hito.organisation.register.Commitment;
-import org.hito.platform.CurrentActor;
-import org.hito.platform.PlainName;
+import org.hito.platform.CurrentUser;
+import org.hito.platform.NameNormaliser;
 import org.hito.platform.TaxId;
 import org.hito.workflow.engine.DeployedForms;
 import org.hito.workflow.task.FormEntries;
@@ -39,7 +39,7 @@ class InitiativeDataImporter {
     private final Registrations registrations;
     private final FormEntries entries;
     private final DeployedForms forms;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final JsonMapper json;
     private final Clock clock;
 
@@ -50,7 +50,7 @@ class InitiativeDataImporter {
             Registrations registrations,
             FormEntries entries,
             DeployedForms forms,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             JsonMapper json,
             Clock clock) {
         this.register = register;
@@ -59,7 +59,7 @@ class InitiativeDataImporter {
         this.registrations = registrations;
         this.entries = entries;
         this.forms = forms;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.json = json;
         this.clock = clock;
     }
@@ -124,9 +124,9 @@ class InitiativeDataImporter {
             Optional.ofNullable(actor.taxId())
                     .flatMap(TaxId::read)
                     .map(it -> taxIds.register(actor.facts(actor.name()), it.taxId(), initiative))
-                    .ifPresent(it -> names.put(PlainName.withoutLegalForm(actor.name()), it));
+                    .ifPresent(it -> names.put(NameNormaliser.withoutLegalForm(actor.name()), it));
         }
-        return name -> names.getOrDefault(PlainName.withoutLegalForm(name), name);
+        return name -> names.getOrDefault(NameNormaliser.withoutLegalForm(name), name);
     }
 
     /** The forms of the phases identify an organisation by its registered name alone. */
@@ -170,7 +170,7 @@ class InitiativeDataImporter {
     private void saveAnswers(UUID initiative, String form, String list, JsonNode rows) {
         ObjectNode answers = json.createObjectNode();
         answers.set(list, rows);
-        entries.bring(initiative, forms.latest(form), answers, currentActor.person(), clock.instant());
+        entries.bring(initiative, forms.latest(form), answers, currentUser.person(), clock.instant());
     }
 
     /** Builds the registration answers that the initiative would have had. */

@@ -13,7 +13,7 @@ import org.hito.form.FormOption;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
@@ -55,7 +55,7 @@ public class RecordMinutes implements FormCommand<InitiativeImportContext, Passe
                 .unless(initiativeImport == null, InitiativeNotImported::new)
                 .unless(
                         initiativeImport != null && initiativeImport.passed().isEmpty(),
-                        () -> new StateMoved("problem.arrival-nothing-passed"));
+                        () -> new StateConflict("problem.arrival-nothing-passed"));
     }
 
     @Override

@@ -22,8 +22,8 @@ import org.hito.initiative.InitiativeBodies;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
-import org.hito.platform.web.Moments;
+import org.hito.platform.StateConflict;
+import org.hito.platform.web.DateFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -48,7 +48,7 @@ public class RequestImportConfirmation implements ButtonCommand<InitiativeImport
     private final InitiativeDefaults around;
     private final PutToVote council;
     private final AuditLog auditLog;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
     private final MessageSource texts;
     private final ImportedWorkbooks imports;
     private final ImportQuestions questions;
@@ -60,7 +60,7 @@ public class RequestImportConfirmation implements ButtonCommand<InitiativeImport
             InitiativeDefaults around,
             PutToVote council,
             AuditLog auditLog,
-            Moments moments,
+            DateFormatter dateFormatter,
             MessageSource texts,
             ImportedWorkbooks imports,
             ImportQuestions questions) {
@@ -70,7 +70,7 @@ public class RequestImportConfirmation implements ButtonCommand<InitiativeImport
         this.around = around;
         this.council = council;
         this.auditLog = auditLog;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
         this.texts = texts;
         this.imports = imports;
         this.questions = questions;
@@ -85,8 +85,8 @@ public class RequestImportConfirmation implements ButtonCommand<InitiativeImport
                 .unless(
                         !initiativeImport.confirmation().canBeAsked()
                                 && unasked(initiative.id()).isEmpty(),
-                        () -> StateMoved.slip("problem.arrival-asked"))
-                .unless(council(initiative) == null, () -> new StateMoved("problem.arrival-no-council"));
+                        () -> StateConflict.harmless("problem.arrival-asked"))
+                .unless(council(initiative) == null, () -> new StateConflict("problem.arrival-no-council"));
     }
 
     @Override
@@ -196,7 +196,7 @@ public class RequestImportConfirmation implements ButtonCommand<InitiativeImport
                         "creation.arrival.item.passed",
                         it.phase().number(),
                         say("creation.milestone." + it.phase()),
-                        moments.day(it.day()),
+                        dateFormatter.day(it.day()),
                         it.decidedBy())));
         lines.add(say("creation.arrival.item.where"));
         lines.add(say("creation.arrival.item.request"));

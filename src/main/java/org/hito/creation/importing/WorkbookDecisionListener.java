@@ -16,8 +16,8 @@ import org.hito.council.rule.Outcome;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Team;
 import org.hito.initiative.TeamRole;
-import org.hito.platform.Actor;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.ActingUser;
+import org.hito.platform.CurrentUser;
 import org.hito.workflow.task.Notices;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
@@ -41,7 +41,7 @@ class WorkbookDecisionListener {
     private final Initiatives initiatives;
     private final Team team;
     private final Notices notices;
-    private final CurrentActor actor;
+    private final CurrentUser currentUser;
     private final AuditLog auditLog;
 
     WorkbookDecisionListener(
@@ -52,7 +52,7 @@ class WorkbookDecisionListener {
             Initiatives initiatives,
             Team team,
             Notices notices,
-            CurrentActor actor,
+            CurrentUser currentUser,
             AuditLog auditLog) {
         this.imports = imports;
         this.batches = batches;
@@ -61,7 +61,7 @@ class WorkbookDecisionListener {
         this.initiatives = initiatives;
         this.team = team;
         this.notices = notices;
-        this.actor = actor;
+        this.currentUser = currentUser;
         this.auditLog = auditLog;
     }
 
@@ -101,7 +101,7 @@ class WorkbookDecisionListener {
         } else if (!team.holds(past.initiative(), person, TeamRole.DIRECTOR)) {
             announce(past, ANNULMENT_NOT_APPLIED);
         } else {
-            actor.as(Actor.person(person), () -> {
+            currentUser.as(ActingUser.person(person), () -> {
                 annulment.annul(
                         batches.find(past.batch()).orElseThrow(), Objects.requireNonNull(past.annulmentGrounds()));
                 return true;

@@ -25,7 +25,7 @@ import org.hito.organisation.register.ClusterParticipant;
 import org.hito.organisation.register.RegisteredParticipant;
 import org.hito.platform.CanonicalJson;
 import org.hito.platform.Sha256;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -119,7 +119,7 @@ public class CompileDossier {
     private Question question(
             Initiative initiative, Phase phase, int round, String sha256, String text, @Nullable UUID supersedes) {
         if (initiative.body() == null) {
-            throw new StateMoved("problem.no-deciding-body");
+            throw new StateConflict("problem.no-deciding-body");
         }
         String href = "/initiatives/%s/dossier?phase=%s&round=%d".formatted(initiative.id(), phase, round);
         return new Question(

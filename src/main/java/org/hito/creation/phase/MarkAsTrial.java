@@ -14,7 +14,7 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.task.Notices;
 
 /** The director marks an initiative as a trial. It is closed and leaves the reports, and its council is notified. */
@@ -46,7 +46,7 @@ public class MarkAsTrial implements InputCommand<Initiative, ReasonRequest, None
     public Permission precondition(Initiative initiative) {
         Exclusion exclusion = initiative.exclusion();
         return Permission.granted()
-                .unless(exclusion != null, () -> new StateMoved("problem.initiative-excluded." + exclusion));
+                .unless(exclusion != null, () -> new StateConflict("problem.initiative-excluded." + exclusion));
     }
 
     @Override

@@ -29,7 +29,7 @@ import org.hito.initiative.MilestonePlan.Move;
 import org.hito.initiative.Phase;
 import org.hito.initiative.PlanChanges;
 import org.hito.initiative.TeamRole;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
 import org.hito.platform.WorkingDays;
 import org.hito.workflow.task.Notices;
@@ -57,7 +57,7 @@ public class ReplanMilestone implements InputCommand<Initiative, ReplanMilestone
     private final PlanChanges changes;
     private final Notices notices;
     private final WorkingDays calendar;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final AuditLog auditLog;
     private final Clock clock;
     private final InputChecks checks;
@@ -70,7 +70,7 @@ public class ReplanMilestone implements InputCommand<Initiative, ReplanMilestone
             PlanChanges changes,
             Notices notices,
             WorkingDays calendar,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             AuditLog auditLog,
             Clock clock,
             InputChecks checks) {
@@ -81,7 +81,7 @@ public class ReplanMilestone implements InputCommand<Initiative, ReplanMilestone
         this.changes = changes;
         this.notices = notices;
         this.calendar = calendar;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.auditLog = auditLog;
         this.clock = clock;
         this.checks = checks;
@@ -166,7 +166,7 @@ public class ReplanMilestone implements InputCommand<Initiative, ReplanMilestone
 
     /** Records the change, and moves tasks, reminder and notifications to the new date. */
     private void applyMove(UUID id, Move move) {
-        changes.store(id, move, currentActor.get().person(), clock.instant());
+        changes.store(id, move, currentUser.get().person(), clock.instant());
         plannedDates.reschedule(id, move.phase(), move.to());
         notices.withdraw(NotifyDelay.EVENT, id, Map.of("milestone", move.phase().milestone()));
     }

@@ -20,7 +20,7 @@ import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.event.EventListener;
 import org.springframework.transaction.annotation.Propagation;
@@ -71,7 +71,7 @@ public class ResumeInitiative implements InputCommand<Initiative, ReasonAndDateR
     @Override
     public Permission precondition(Initiative initiative) {
         return Permission.granted()
-                .unless(initiative.status() != InitiativeStatus.ON_HOLD, () -> new StateMoved("problem.not-on-hold"));
+                .unless(initiative.status() != InitiativeStatus.ON_HOLD, () -> new StateConflict("problem.not-on-hold"));
     }
 
     @Override

@@ -10,7 +10,7 @@ import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.initiative.Team;
 import org.hito.initiative.TeamRole;
-import org.hito.platform.web.Paths;
+import org.hito.platform.web.RequestPaths;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -33,7 +33,7 @@ public class TeamOptions {
 
     /** The API's default for a new initiative: the first person with the role. Pages preselect nobody. */
     public Optional<String> byDefault(Role role) {
-        return Paths.isPageRequest()
+        return RequestPaths.isPageRequest()
                 ? Optional.empty()
                 : people.having(role).stream().map(PersonView::username).findFirst();
     }

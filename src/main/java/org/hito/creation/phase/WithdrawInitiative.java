@@ -18,7 +18,7 @@ import org.hito.initiative.InitiativeWithdrawn;
 import org.hito.initiative.Phase;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 
 /** The director withdraws an initiative. It is closed together with all its open work. */
 @CommandRoute(
@@ -55,7 +55,7 @@ public class WithdrawInitiative implements InputCommand<Initiative, ReasonAndDat
     @Override
     public Permission precondition(Initiative initiative) {
         return Permission.granted()
-                .unless(!initiative.status().open(), () -> new StateMoved("problem.initiative-is.CLOSED"));
+                .unless(!initiative.status().open(), () -> new StateConflict("problem.initiative-is.CLOSED"));
     }
 
     @Override

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import org.hito.creation.dossier.NamedOrganisations;
 import org.hito.creation.dossier.CorrectionWarnings;
 import org.hito.organisation.merge.OrganisationNameCorrector;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 import org.hito.workflow.correction.AnswersCorrected;
 import org.hito.workflow.task.FormEntries;
 import org.hito.workflow.task.FormEntry;
@@ -75,9 +75,9 @@ class CorrectedNames implements CorrectionWarnings {
         before.forEach((place, was) -> {
             String now = after.get(place);
             boolean respelt =
-                    now != null && !now.equals(was) && PlainName.of(now).equals(PlainName.of(was));
-            if (respelt || !kept.contains(PlainName.of(was))) {
-                boolean another = now != null && !respelt && known.contains(PlainName.of(now));
+                    now != null && !now.equals(was) && NameNormaliser.of(now).equals(NameNormaliser.of(was));
+            if (respelt || !kept.contains(NameNormaliser.of(was))) {
+                boolean another = now != null && !respelt && known.contains(NameNormaliser.of(now));
                 names.add(new OrganisationNameCorrector.Name(
                         was,
                         another ? null : now,
@@ -92,14 +92,14 @@ class CorrectedNames implements CorrectionWarnings {
     private static boolean earlier(List<FormEntry> given, FormEntry corrected, String name) {
         return given.stream()
                 .takeWhile(it -> !same(it, corrected))
-                .anyMatch(it -> names(it.data(), PlainName.of(name)));
+                .anyMatch(it -> names(it.data(), NameNormaliser.of(name)));
     }
 
     /** Whether the current version of another form names it. */
     private static boolean elsewhere(List<FormEntry> given, FormEntry corrected, String name) {
         Map<String, FormEntry> newest = new LinkedHashMap<>();
         given.stream().filter(it -> !same(it, corrected)).forEach(it -> newest.put(it.businessKey() + it.form(), it));
-        return newest.values().stream().anyMatch(it -> names(it.data(), PlainName.of(name)));
+        return newest.values().stream().anyMatch(it -> names(it.data(), NameNormaliser.of(name)));
     }
 
     private static boolean same(FormEntry one, FormEntry other) {
@@ -108,11 +108,11 @@ class CorrectedNames implements CorrectionWarnings {
 
     private static boolean names(JsonNode data, String plain) {
         return data.isString()
-                ? PlainName.of(data.stringValue()).equals(plain)
+                ? NameNormaliser.of(data.stringValue()).equals(plain)
                 : data.valueStream().anyMatch(it -> names(it, plain));
     }
 
     private static Set<String> plain(Collection<String> names) {
-        return names.stream().map(PlainName::of).collect(Collectors.toSet());
+        return names.stream().map(NameNormaliser::of).collect(Collectors.toSet());
     }
 }

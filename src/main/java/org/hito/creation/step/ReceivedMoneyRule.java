@@ -9,7 +9,7 @@ import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.Contributions;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.springframework.stereotype.Component;
 
 /**
@@ -72,7 +72,7 @@ public class ReceivedMoneyRule {
                 .anyMatch(it -> !it.toldBy().equals(contribution.toldBy()));
     }
 
-    private static StateMoved rejection(Contribution it) {
-        return new StateMoved("problem.correction-money", it.contributor(), it.received(), it.currency());
+    private static StateConflict rejection(Contribution it) {
+        return new StateConflict("problem.correction-money", it.contributor(), it.received(), it.currency());
     }
 }

@@ -8,11 +8,11 @@ import java.util.List;
 import org.hito.audit.record.KnownDifferences;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 import org.hito.platform.web.Csv;
-import org.hito.platform.web.Frame;
+import org.hito.platform.web.PageLayout;
 import org.hito.platform.web.ListExport;
-import org.hito.platform.web.Paths;
+import org.hito.platform.web.RequestPaths;
 import org.hito.platform.web.XlsxSheet;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
@@ -55,10 +55,10 @@ class ListDownloads implements HandlerInterceptor, WebMvcConfigurer {
         if (lists.isEmpty()) {
             return;
         }
-        if (request.getAttribute(Frame.NOT_SHOWN) != null) {
+        if (request.getAttribute(PageLayout.NOT_SHOWN) != null) {
             throw new BadInput("problem.past-of-list");
         }
-        xlsx(lists, Paths.asked(request), response);
+        xlsx(lists, RequestPaths.of(request), response);
         view.clear();
     }
 
@@ -91,7 +91,7 @@ class ListDownloads implements HandlerInterceptor, WebMvcConfigurer {
     }
 
     private void attach(ListExport<?> list, String format, HttpServletResponse response) {
-        String name = PlainName.of(text(list.title())).replace(' ', '-');
+        String name = NameNormaliser.of(text(list.title())).replace(' ', '-');
         response.setHeader("Content-Disposition", "attachment; filename=\"" + name + "." + format + "\"");
     }
 

@@ -15,7 +15,7 @@ import org.hito.operation.goal.GoalLinks;
 import org.hito.operation.goal.Goals;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
-import org.hito.platform.ReadOnce;
+import org.hito.platform.RequestCache;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -66,7 +66,7 @@ public class GoalReport {
         List<RecordStatus> unlinked = new ArrayList<>();
         for (int from = 0; from < ids.size(); from += PageLimit.MAX) {
             if (from > 0) {
-                ReadOnce.clear();
+                RequestCache.clear();
             }
             List<RecordStatus> work = statuses.in(ids.subList(from, Math.min(from + PageLimit.MAX, ids.size())));
             Map<UUID, List<Goal>> goalsOf =

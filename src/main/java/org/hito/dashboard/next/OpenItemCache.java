@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.hito.council.round.RoundAdjourned;
 import org.hito.dashboard.next.OpenItemFinder.OpenItem;
-import org.hito.platform.PastMoment;
+import org.hito.platform.AsOfTime;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -38,7 +38,7 @@ class OpenItemCache {
      * own result.
      */
     boolean enabled() {
-        return PastMoment.read() == null
+        return AsOfTime.read() == null
                 && jdbc.sql("SELECT count(*) > :many FROM (SELECT 1 FROM initiative_view LIMIT :many + 1) counted")
                         .param("many", MANY)
                         .query(Boolean.class)

@@ -10,7 +10,7 @@ import org.hito.dashboard.status.Level;
 import org.hito.initiative.InitiativeList;
 import org.hito.initiative.Phase;
 import org.hito.platform.web.Amounts;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -21,12 +21,12 @@ import org.springframework.stereotype.Component;
 class ReportText {
 
     private final MessageSource messages;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
     private final Amounts amounts;
 
-    ReportText(MessageSource messages, Moments moments, Amounts amounts) {
+    ReportText(MessageSource messages, DateFormatter dateFormatter, Amounts amounts) {
         this.messages = messages;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
         this.amounts = amounts;
     }
 
@@ -41,7 +41,7 @@ class ReportText {
 
     String format(@Nullable Object value) {
         if (value instanceof LocalDate day) {
-            return moments.day(day).replace(' ', '\u00a0');
+            return dateFormatter.day(day).replace(' ', '\u00a0');
         }
         if (value instanceof Level level) {
             return get("health.level." + level);

@@ -18,8 +18,8 @@ import org.hito.initiative.InitiativeList;
 import org.hito.initiative.Initiatives;
 import org.hito.organisation.register.ParticipantSearch;
 import org.hito.platform.Cursor;
-import org.hito.platform.PlainName;
-import org.hito.platform.SearchWords;
+import org.hito.platform.NameNormaliser;
+import org.hito.platform.SearchPatterns;
 import org.springframework.stereotype.Component;
 
 /** Searches the initiatives, participants and decisions that the current user may see, by name or reference. */
@@ -47,7 +47,7 @@ public class NameSearch {
     }
 
     public Found find(String text, int limit) {
-        if (SearchWords.patterns(text).length == 0) {
+        if (SearchPatterns.patterns(text).length == 0) {
             return Found.NOTHING;
         }
         List<ParticipantSearch.Found> found =
@@ -101,8 +101,8 @@ public class NameSearch {
      */
     private List<InitiativeList.Row> initiatives(String text, int limit) {
         InitiativeList.Filter filter = new InitiativeList.Filter(null, null, text, false, false);
-        String begin = PlainName.of(text);
-        Predicate<InitiativeList.Row> begins = it -> PlainName.of(it.name()).startsWith(begin);
+        String begin = NameNormaliser.of(text);
+        Predicate<InitiativeList.Row> begins = it -> NameNormaliser.of(it.name()).startsWith(begin);
         List<InitiativeList.Row> first = list.page(filter, null, limit).items();
         // the list is sorted by name, so a cursor at the text finds the names that start with it
         String there =

@@ -19,7 +19,7 @@ import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.initiative.InitiativeList;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.SectionPage;
-import org.hito.platform.web.Frame;
+import org.hito.platform.web.PageLayout;
 import org.hito.platform.web.MainMenu;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
@@ -38,7 +38,7 @@ class PageSearch {
     /** The label and the section are message keys. */
     private record Page(String label, String section, String url) {}
 
-    private final Frame frame;
+    private final PageLayout pageLayout;
     private final List<Destination> destinations;
     private final InitiativeList list;
     private final Initiatives initiatives;
@@ -47,14 +47,14 @@ class PageSearch {
     private final MessageSource messages;
 
     PageSearch(
-            Frame frame,
+            PageLayout pageLayout,
             List<Destination> destinations,
             InitiativeList list,
             Initiatives initiatives,
             InitiativeAccess access,
             RoundAccess rounds,
             MessageSource messages) {
-        this.frame = frame;
+        this.pageLayout = pageLayout;
         this.destinations = destinations;
         this.list = list;
         this.initiatives = initiatives;
@@ -76,7 +76,7 @@ class PageSearch {
     }
 
     private Stream<Page> mainMenu() {
-        MainMenu menu = frame.menuFor(frame.getPerson());
+        MainMenu menu = pageLayout.menuFor(pageLayout.getPerson());
         Stream<Page> entries = Stream.concat(
                         menu.sections().stream().flatMap(it -> it.entries().stream()), menu.account().stream())
                 .map(it -> new Page(it.label(), "MenuSection." + it.section(), it.path()));

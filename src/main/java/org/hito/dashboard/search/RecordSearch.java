@@ -16,9 +16,9 @@ import org.hito.initiative.Exclusion;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.UserScope;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.ReadOnce;
+import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
-import org.hito.platform.SearchWords;
+import org.hito.platform.SearchPatterns;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -111,7 +111,7 @@ class RecordSearch {
             return List.of();
         }
         boolean auditor = people.current().has(Role.AUDITOR);
-        UserScope scope = ReadOnce.read(new ScopeOf(people.current().id()), () -> new UserScope(jdbc, access, auditor));
+        UserScope scope = RequestCache.read(new ScopeOf(people.current().id()), () -> new UserScope(jdbc, access, auditor));
         String union = chosen.stream().map(it -> select.apply(it, scope)).collect(Collectors.joining(" UNION ALL "));
         List<SearchHit> hits = scope.applyTo(jdbc.sql(
                         """
@@ -137,7 +137,7 @@ class RecordSearch {
         List<String> conditions = new ArrayList<>();
         terms.indexPatterns().forEach(it -> conditions.add(like + scope.parameter(it)));
         // Normalising a text is the main cost, so skip this check if the conditions above cover every word.
-        String words = scope.parameter(SearchWords.all(terms.stems()));
+        String words = scope.parameter(SearchPatterns.all(terms.stems()));
         conditions.add("(cardinality(%1$s) = %2$d OR %3$sALL (%1$s))".formatted(words, conditions.size(), like));
         List<String> forms = terms.words().stream()
                 .filter(SearchWord::hasOtherForms)

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.platform.SearchWords;
+import org.hito.platform.SearchPatterns;
 import org.hito.platform.TaxId;
 
 /** The words of a search, in lower case and without accents. */
@@ -16,7 +16,7 @@ record SearchTerms(List<SearchWord> words) {
 
     /** Punctuation around a word is ignored, so that a name can be pasted with its quotation marks. */
     static SearchTerms of(String typed) {
-        return new SearchTerms(Arrays.stream(SearchWords.plain(typed).split("[\\s\\p{Z}]+"))
+        return new SearchTerms(Arrays.stream(SearchPatterns.plain(typed).split("[\\s\\p{Z}]+"))
                 .filter(LETTER_OR_DIGIT.asPredicate())
                 .map(word -> new SearchWord(OUTER_PUNCTUATION.matcher(word).replaceAll("")))
                 .toList());
@@ -31,7 +31,7 @@ record SearchTerms(List<SearchWord> words) {
 
     /** Drops a first word that names the type, so that "sesión promotor" finds sessions of the promoter council. */
     SearchTerms withoutTypeName(String pluralLabel) {
-        String label = SearchWords.plain(pluralLabel).split(" ", 2)[0];
+        String label = SearchPatterns.plain(pluralLabel).split(" ", 2)[0];
         boolean named = !words.isEmpty()
                 && Stream.of("", "s", "es")
                         .anyMatch(it -> label.equals(words.get(0).text() + it));
@@ -40,8 +40,8 @@ record SearchTerms(List<SearchWord> words) {
 
     /** The {@code LIKE} patterns to look up in a trigram index. It can find one or two letters only at the start of a word. */
     List<String> indexPatterns() {
-        List<String> patterns = SearchWords.telling(stems());
-        List<String> indexed = patterns.stream().filter(SearchWords::isIndexed).toList();
+        List<String> patterns = SearchPatterns.mostSelective(stems());
+        List<String> indexed = patterns.stream().filter(SearchPatterns::isIndexed).toList();
         return indexed.isEmpty()
                 ? patterns.stream().map(it -> "% " + it.substring(1)).toList()
                 : indexed;
@@ -58,7 +58,7 @@ record SearchTerms(List<SearchWord> words) {
 
     /** Whether a word has at least three letters or digits. Shorter words occur almost everywhere. */
     boolean isSpecific() {
-        return SearchWords.isIndexed(text());
+        return SearchPatterns.isIndexed(text());
     }
 
     boolean matches(String text) {
@@ -67,12 +67,12 @@ record SearchTerms(List<SearchWord> words) {
 
     /** Whether the text contains at least one of the specific words. */
     boolean overlaps(String text) {
-        String plain = SearchWords.whole(text);
-        return words.stream().anyMatch(it -> SearchWords.isIndexed(it.text()) && it.isIn(plain));
+        String plain = SearchPatterns.plainFullText(text);
+        return words.stream().anyMatch(it -> SearchPatterns.isIndexed(it.text()) && it.isIn(plain));
     }
 
     List<SearchWord> missingIn(String text) {
-        String plain = SearchWords.whole(text);
+        String plain = SearchPatterns.plainFullText(text);
         return words.stream().filter(it -> !it.isIn(plain)).toList();
     }
 }

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.hito.platform.SearchWords;
+import org.hito.platform.SearchPatterns;
 
 /** One search word, in lower case and without accents. Its regular expressions are valid in both Java and PostgreSQL. */
 record SearchWord(String text) {
@@ -92,7 +92,7 @@ record SearchWord(String text) {
                         text.substring(Math.min(first + 1, length - TRIGRAM)),
                         text.substring(0, first) + "%" + text.substring(second + 1),
                         text.substring(0, second))
-                .map(it -> (SearchWords.isIndexed(it) ? "%" : "% ") + it + "%")
+                .map(it -> (SearchPatterns.isIndexed(it) ? "%" : "% ") + it + "%")
                 .toList();
     }
 

@@ -10,7 +10,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.platform.SearchWords;
+import org.hito.platform.SearchPatterns;
 
 /** Corrects one wrong letter in a search, using only the words of the texts that it is given. */
 record Spelling(SearchTerms terms) {
@@ -71,7 +71,7 @@ record Spelling(SearchTerms terms) {
         return WORD.matcher(text)
                 .results()
                 .map(it -> it.group().toLowerCase(Locale.ROOT))
-                .filter(it -> typo.matcher(SearchWords.whole(it)).matches()
+                .filter(it -> typo.matcher(SearchPatterns.plainFullText(it)).matches()
                         && !DIGIT.matcher(it).find())
                 .map(right -> terms.words().stream()
                         .map(it -> missing.contains(it) ? right : it.text())

@@ -23,7 +23,7 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.initiative.Initiatives;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.hito.workflow.engine.Decisions;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -38,7 +38,7 @@ public class InitiativeHealth {
     private final AlertAccess alertAccess;
     private final Decisions decisions;
     private final StatusTexts texts;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
 
     InitiativeHealth(
             Initiatives initiatives,
@@ -47,14 +47,14 @@ public class InitiativeHealth {
             AlertAccess alertAccess,
             Decisions decisions,
             StatusTexts texts,
-            Moments moments) {
+            DateFormatter dateFormatter) {
         this.initiatives = initiatives;
         this.access = access;
         this.loader = loader;
         this.alertAccess = alertAccess;
         this.decisions = decisions;
         this.texts = texts;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
     }
 
     /** Responds with 404 unless the current user sees more than the initiative's name. */
@@ -83,7 +83,7 @@ public class InitiativeHealth {
     }
 
     private Map<UUID, Health> compute(List<Initiative> visible, Map<UUID, Sight> sights) {
-        LocalDate today = moments.today();
+        LocalDate today = dateFormatter.today();
         List<StatusFacts> facts = loader.load(visible);
         Map<UUID, List<Alert>> alerts =
                 facts.stream().collect(toMap(it -> it.initiative().id(), it -> AlertFinder.find(it, today)));

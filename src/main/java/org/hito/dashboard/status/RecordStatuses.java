@@ -21,8 +21,8 @@ import org.hito.operation.goal.WorkKind;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.year.RunningYear;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.PastMoment;
-import org.hito.platform.past.Past;
+import org.hito.platform.AsOfTime;
+import org.hito.platform.past.AsOfReader;
 import org.hito.project.register.ProjectList;
 import org.hito.project.register.ProjectStatus;
 import org.hito.project.register.ProjectSummary;
@@ -46,7 +46,7 @@ public class RecordStatuses {
     private final Decisions decisions;
     private final MessageSource messages;
     private final CommunityCalendar calendar;
-    private final Past past;
+    private final AsOfReader asOfReader;
 
     RecordStatuses(
             Initiatives initiatives,
@@ -57,7 +57,7 @@ public class RecordStatuses {
             Decisions decisions,
             MessageSource messages,
             CommunityCalendar calendar,
-            Past past) {
+            AsOfReader asOfReader) {
         this.initiatives = initiatives;
         this.access = access;
         this.loader = loader;
@@ -66,7 +66,7 @@ public class RecordStatuses {
         this.decisions = decisions;
         this.messages = messages;
         this.calendar = calendar;
-        this.past = past;
+        this.asOfReader = asOfReader;
     }
 
     /**
@@ -82,7 +82,7 @@ public class RecordStatuses {
             return List.of();
         }
         Map<UUID, RestrictedDocuments> recusals =
-                sights.containsValue(Sight.BODY) ? past.now(() -> rounds.restrictedDocuments(sights.keySet())) : Map.of();
+                sights.containsValue(Sight.BODY) ? asOfReader.now(() -> rounds.restrictedDocuments(sights.keySet())) : Map.of();
         Map<UUID, List<ProjectSummary>> projectsOf = readableProjects(sights.keySet());
         Thresholds thresholds = new Thresholds(decisions);
         List<RecordStatus> records = new ArrayList<>();
@@ -108,8 +108,8 @@ public class RecordStatuses {
 
     private Map<UUID, List<ProjectSummary>> readableProjects(Set<UUID> ids) {
         List<ProjectSummary> found = new ArrayList<>(projects.in(ids));
-        if (PastMoment.read() != null) {
-            Set<UUID> readable = past.now(
+        if (AsOfTime.read() != null) {
+            Set<UUID> readable = asOfReader.now(
                     () -> projects.seen(found.stream().map(ProjectSummary::id).toList()));
             found.removeIf(it -> !readable.contains(it.id()));
         }

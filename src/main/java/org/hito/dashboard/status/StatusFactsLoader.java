@@ -18,7 +18,7 @@ import org.hito.initiative.Initiative;
 import org.hito.operation.year.RunningYear;
 import org.hito.operation.year.RunningYears;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.ReadOnce;
+import org.hito.platform.RequestCache;
 import org.hito.project.register.RunningProject;
 import org.hito.project.register.RunningProjects;
 import org.hito.results.reading.ReadIndicator;
@@ -62,7 +62,7 @@ class StatusFactsLoader {
     }
 
     List<StatusFacts> load(List<Initiative> initiatives) {
-        return ReadOnce.read(
+        return RequestCache.read(
                 new Key(initiatives.stream().map(Initiative::id).sorted().toList()), () -> read(initiatives));
     }
 

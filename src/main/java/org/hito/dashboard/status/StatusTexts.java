@@ -7,7 +7,7 @@ import org.hito.council.item.ItemTitles;
 import org.hito.council.round.StalledVotes.StalledVote;
 import org.hito.initiative.Phase;
 import org.hito.platform.web.Amounts;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.hito.results.reading.ReadIndicator;
 import org.hito.workflow.task.TaskNames;
 import org.hito.workflow.task.TaskRow;
@@ -22,14 +22,14 @@ import org.springframework.stereotype.Component;
 class StatusTexts {
 
     private final MessageSource messages;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
     private final Amounts amounts;
     private final TaskNames taskNames;
     private final ItemTitles titles;
 
-    StatusTexts(MessageSource messages, Moments moments, Amounts amounts, TaskNames taskNames, ItemTitles titles) {
+    StatusTexts(MessageSource messages, DateFormatter dateFormatter, Amounts amounts, TaskNames taskNames, ItemTitles titles) {
         this.messages = messages;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
         this.amounts = amounts;
         this.taskNames = taskNames;
         this.titles = titles;
@@ -56,7 +56,7 @@ class StatusTexts {
 
     private Object format(Object argument) {
         if (argument instanceof LocalDate day) {
-            return moments.day(day);
+            return dateFormatter.day(day);
         } else if (argument instanceof BigDecimal amount) {
             return amounts.of(amount);
         } else if (argument instanceof Phase phase) {

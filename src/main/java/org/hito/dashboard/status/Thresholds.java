@@ -1,8 +1,8 @@
 package org.hito.dashboard.status;
 
 import java.util.Map;
-import org.hito.platform.ReadOnce;
-import org.hito.platform.StoredWord;
+import org.hito.platform.RequestCache;
+import org.hito.platform.StoredEnum;
 import org.hito.workflow.engine.Decisions;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -24,7 +24,7 @@ final class Thresholds {
 
     Thresholds(Decisions decisions) {
         this.table = SingletonSupplier.of(
-                () -> ReadOnce.read(new Key(), () -> decisions.latestWithDefaults(DECISION, DEFAULTS, "signal")));
+                () -> RequestCache.read(new Key(), () -> decisions.latestWithDefaults(DECISION, DEFAULTS, "signal")));
     }
 
     Level rate(Alert alert) {
@@ -35,7 +35,7 @@ final class Thresholds {
     Level rate(Signal signal, long size) {
         int extent = (int) Math.min(size, MAX_EXTENT);
         return table.obtain().evaluate(Map.of("signal", signal.name(), "extent", extent)).rows().stream()
-                .map(row -> StoredWord.known(Level.class, row.text("level")).orElse(Level.AT_RISK))
+                .map(row -> StoredEnum.find(Level.class, row.text("level")).orElse(Level.AT_RISK))
                 .reduce(Level.ON_TRACK, Level::worse);
     }
 }

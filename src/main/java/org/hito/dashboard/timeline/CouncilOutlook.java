@@ -28,7 +28,7 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeList;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Team;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.PageOf;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -94,7 +94,7 @@ public class CouncilOutlook {
 
     private final InitiativeList list;
     private final Team team;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final Initiatives initiatives;
     private final Bodies bodies;
     private final NextSessions sessions;
@@ -108,7 +108,7 @@ public class CouncilOutlook {
     CouncilOutlook(
             InitiativeList list,
             Team team,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             Initiatives initiatives,
             Bodies bodies,
             NextSessions sessions,
@@ -120,7 +120,7 @@ public class CouncilOutlook {
             Commands commands) {
         this.list = list;
         this.team = team;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.initiatives = initiatives;
         this.bodies = bodies;
         this.sessions = sessions;
@@ -135,7 +135,7 @@ public class CouncilOutlook {
     /** Sorted by the date of the next session. Councils without a session come last. */
     @Transactional(readOnly = true)
     public List<Council> mine() {
-        return of(team.membershipsOf(currentActor.person()).stream()
+        return of(team.membershipsOf(currentUser.person()).stream()
                 .map(Team.Member::initiative)
                 .distinct()
                 .toList());

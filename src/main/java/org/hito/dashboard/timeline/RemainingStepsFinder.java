@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.hito.dashboard.timeline.UpcomingMatter.MissingStep;
 import org.hito.form.FormField;
 import org.hito.platform.NotFound;
-import org.hito.platform.ReadOnce;
+import org.hito.platform.RequestCache;
 import org.hito.workflow.engine.DeployedForms;
 import org.hito.workflow.engine.Models;
 import org.hito.workflow.task.FormTextSource;
@@ -88,7 +88,7 @@ class RemainingStepsFinder {
 
     /** Cached, because many initiatives have the same steps left. */
     private List<String> requiredDocuments(String definition, String form) {
-        return ReadOnce.read(
+        return RequestCache.read(
                 new FormCacheKey(definition, form, LocaleContextHolder.getLocale().getLanguage()),
                 () -> loadRequiredDocuments(definition, form));
     }

@@ -11,7 +11,7 @@ import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.MilestonePlanHistory;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Ids;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -27,7 +27,7 @@ class InitiativePage {
     private final InitiativeOverview initiativeOverview;
     private final TeamAccess team;
     private final MilestonePlanHistory plan;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
     private final ObjectProvider<OverviewFollowUps> beside;
     private final ObjectProvider<ClosureSummaries> ends;
     private final InitiativeStatusSection status;
@@ -38,7 +38,7 @@ class InitiativePage {
             InitiativeOverview initiativeOverview,
             TeamAccess team,
             MilestonePlanHistory plan,
-            Moments moments,
+            DateFormatter dateFormatter,
             ObjectProvider<OverviewFollowUps> beside,
             ObjectProvider<ClosureSummaries> ends,
             InitiativeStatusSection status) {
@@ -47,7 +47,7 @@ class InitiativePage {
         this.initiativeOverview = initiativeOverview;
         this.team = team;
         this.plan = plan;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
         this.beside = beside;
         this.ends = ends;
         this.status = status;
@@ -62,7 +62,7 @@ class InitiativePage {
         status.addTo(model, initiative);
         model.addAttribute("records", team.mayRecord(initiative));
         model.addAttribute("maySpend", team.memberPermission(initiative).isGranted());
-        model.addAttribute("today", moments.today());
+        model.addAttribute("today", dateFormatter.today());
         List<MilestonePlanHistory.Dates> dates = plan.of(initiative);
         model.addAttribute("dates", dates);
         model.addAttribute("replannable", dates.stream().anyMatch(it -> it.reached() == null));

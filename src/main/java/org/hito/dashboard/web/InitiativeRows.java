@@ -11,7 +11,7 @@ import org.hito.dashboard.status.InitiativeHealth;
 import org.hito.dashboard.status.Level;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.initiative.InitiativeList;
-import org.hito.platform.PhaseLine;
+import org.hito.platform.PhaseProgressLine;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -23,7 +23,7 @@ class InitiativeRows {
      * @param phases null if the reader may see only the name; so is {@code health}
      * @param lateBy working days
      */
-    record Line(InitiativeList.Row row, @Nullable PhaseLine phases, @Nullable Health health, int lateBy) {
+    record Line(InitiativeList.Row row, @Nullable PhaseProgressLine phases, @Nullable Health health, int lateBy) {
 
         public Level level() {
             return health == null ? Level.NOT_APPLICABLE : health.overall();

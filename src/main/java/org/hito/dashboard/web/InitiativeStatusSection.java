@@ -6,7 +6,7 @@ import org.hito.dashboard.status.InitiativeHealth;
 import org.hito.finance.totals.FundingPeriod;
 import org.hito.finance.totals.FundingPeriods;
 import org.hito.initiative.Initiative;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.springframework.stereotype.Component;
 import org.springframework.ui.Model;
 
@@ -16,14 +16,14 @@ class InitiativeStatusSection {
 
     private final InitiativeHealth health;
     private final OperatingSummary operating;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
     private final FundingPeriods periods;
 
     InitiativeStatusSection(
-            InitiativeHealth health, OperatingSummary operating, Moments moments, FundingPeriods periods) {
+            InitiativeHealth health, OperatingSummary operating, DateFormatter dateFormatter, FundingPeriods periods) {
         this.health = health;
         this.operating = operating;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
         this.periods = periods;
     }
 
@@ -40,7 +40,7 @@ class InitiativeStatusSection {
     /** The money is that of the current year, and of all years once the initiative has ended. */
     private void addFunds(Initiative initiative, Health status, Model model) {
         FundingPeriod period = initiative.status().open()
-                ? periods.of(initiative.id(), moments.today().getYear())
+                ? periods.of(initiative.id(), dateFormatter.today().getYear())
                 : null;
         model.addAttribute("period", period);
         model.addAttribute("funds", (period == null ? status : status.in(period)).money());

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.hito.finance.ledger.Movement;
 import org.hito.finance.ledger.Spendings;
 import org.hito.form.typed.DateRange;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 import org.hito.platform.TooLarge;
 import org.hito.platform.web.Csv;
 import org.hito.spreadsheet.mapping.MappedSheet;
@@ -109,7 +109,7 @@ final class AccountingFile {
         if (VoidMark.isIn(line)) {
             return false;
         }
-        Stream<String> texts = line.cells().stream().map(PlainName::of);
+        Stream<String> texts = line.cells().stream().map(NameNormaliser::of);
         if (date(line).value() != null) {
             // "Saldo final" can also be the concept of a last payment, whose row then has a type.
             return schema.side(text(line, AccountingField.TYPE)) != null || texts.noneMatch(BALANCE.asMatchPredicate());
@@ -199,7 +199,7 @@ final class AccountingFile {
         currencies.removeIf(it -> numbers.read(cell, it).error() != null);
         BigDecimal value =
                 value(numbers.read(cell, currencies.stream().findFirst().orElse(Spendings.CURRENCY)), cell.text());
-        String stated = PlainName.of(text(line, AccountingField.CURRENCY));
+        String stated = NameNormaliser.of(text(line, AccountingField.CURRENCY));
         if (!stated.isEmpty()) {
             currencies.removeIf(
                     it -> numbers.read(Cell.of("1 " + stated), it).error() != null && !stated.equalsIgnoreCase(it));

@@ -12,7 +12,7 @@ import org.hito.initiative.TeamAccess;
 import org.hito.platform.ApiWarning;
 import org.hito.platform.DryRuns;
 import org.hito.platform.Sha256;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.spreadsheet.mapping.ImportWarning;
 import org.hito.spreadsheet.upload.ImportProgress;
 import org.hito.spreadsheet.upload.Upload;
@@ -78,7 +78,7 @@ public class AccountingImports {
             return Objects.requireNonNull(transaction.execute(status -> {
                 AccountingReport report = run(upload, task, true);
                 if (digest != null && !digest.equals(report.digest())) {
-                    throw StateMoved.slip("problem.accounting-changed");
+                    throw StateConflict.harmless("problem.accounting-changed");
                 }
                 if (report.reconciled()) {
                     uploads.delete(upload.id());

@@ -20,7 +20,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.hito.finance.ledger.Movement;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 
 /**
  * Pairs the rows of a file with the entries of the ledger. Each row and each entry is in at most one pair, so two equal payments need
@@ -47,11 +47,11 @@ final class Reconciliation {
         static Facts of(EntryValues it) {
             return new Facts(
                     it,
-                    PlainName.of(it.concept()),
+                    NameNormaliser.of(it.concept()),
                     it.payee().isEmpty()
                             ? Set.of()
                             : Set.copyOf(List.of(
-                                    PlainName.withoutLegalForm(it.payee()).split(" "))),
+                                    NameNormaliser.withoutLegalForm(it.payee()).split(" "))),
                     code(it.invoiceNumber()));
         }
 
@@ -211,6 +211,6 @@ final class Reconciliation {
     }
 
     private static String code(String text) {
-        return PlainName.of(text).replace(" ", "");
+        return NameNormaliser.of(text).replace(" ", "");
     }
 }

@@ -14,7 +14,7 @@ import org.hito.finance.contribution.FundedProjectLookup;
 import org.hito.finance.contribution.RecordReceipt;
 import org.hito.finance.contribution.SpendContribution;
 import org.hito.finance.ledger.Movement;
-import org.hito.platform.Doubts;
+import org.hito.platform.PlausibilityWarnings;
 import org.hito.platform.InvalidData;
 import org.hito.platform.ProblemException;
 import org.hito.platform.Savepoints;
@@ -68,9 +68,9 @@ class RowRecorder {
     ReportedRow record(AccountingRow row, Consumer<UUID> onEntry) {
         try {
             onEntry.accept(savepoints.run(() -> submit(row)));
-            return new ReportedRow(row.number(), RowOutcome.NEW, row.values(), null, List.of(), null, Doubts.take());
+            return new ReportedRow(row.number(), RowOutcome.NEW, row.values(), null, List.of(), null, PlausibilityWarnings.take());
         } catch (ProblemException refusal) {
-            Doubts.take();
+            PlausibilityWarnings.take();
             return new ReportedRow(
                     row.number(), RowOutcome.REFUSED, row.values(), null, List.of(), reason(refusal), List.of());
         }

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.finance.ledger.Movement;
 import org.hito.finance.ledger.Spendings;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 import org.hito.platform.TaxId;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +35,7 @@ record Sources(List<Pledge> pledges, List<Project> projects) {
             String digits = written.replaceAll("(?i)^nit|[\\s.,:\\p{Pd}]", "");
             return (taxId != null
                             && (digits.equals(taxId.digits()) || digits.equals(taxId.digits() + taxId.checkDigit())))
-                    || PlainName.withoutLegalForm(written).equals(PlainName.withoutLegalForm(contributor));
+                    || NameNormaliser.withoutLegalForm(written).equals(NameNormaliser.withoutLegalForm(contributor));
         }
 
         String label() {
@@ -90,13 +90,13 @@ record Sources(List<Pledge> pledges, List<Project> projects) {
     }
 
     private Project project(String written) {
-        String plain = PlainName.of(written);
+        String plain = NameNormaliser.of(written);
         List<Project> found = projects.stream()
                 .filter(it -> contains(written, it.reference()))
                 .toList();
         if (found.isEmpty()) {
             found = projects.stream()
-                    .filter(it -> PlainName.of(it.name()).equals(plain))
+                    .filter(it -> NameNormaliser.of(it.name()).equals(plain))
                     .toList();
         }
         if (found.isEmpty()) {
@@ -119,7 +119,7 @@ record Sources(List<Pledge> pledges, List<Project> projects) {
         if (found.isEmpty()) {
             throw new RowProblem("accounting.problem.no-pledge", contributor, list(all, Pledge::label));
         }
-        found = prefer(found, it -> PlainName.of(it.purpose()).equals(PlainName.of(purpose)));
+        found = prefer(found, it -> NameNormaliser.of(it.purpose()).equals(NameNormaliser.of(purpose)));
         found = prefer(found, it -> named.currencies().contains(it.currency()));
         found = prefer(found, Pledge::cash);
         // An empty cell in a column of projects means the initiative's own operations.
@@ -148,7 +148,7 @@ record Sources(List<Pledge> pledges, List<Project> projects) {
     }
 
     private static boolean contains(String text, String words) {
-        return (" " + PlainName.of(text) + " ").contains(" " + PlainName.of(words) + " ");
+        return (" " + NameNormaliser.of(text) + " ").contains(" " + NameNormaliser.of(words) + " ");
     }
 
     private static List<Pledge> prefer(List<Pledge> all, Predicate<Pledge> better) {

@@ -9,7 +9,7 @@ import java.util.UUID;
 import org.hito.finance.ledger.LedgerEntries;
 import org.hito.finance.ledger.SharedExpenses;
 import org.hito.organisation.register.NormalisedNumbers;
-import org.hito.platform.ReadOnce;
+import org.hito.platform.RequestCache;
 import org.springframework.stereotype.Component;
 
 /** Computes the one balance of a contribution: its receipts less its direct expenses and its share of its project's expenses. */
@@ -46,7 +46,7 @@ public class Balances {
                 .distinct()
                 .sorted()
                 .toList();
-        return ReadOnce.read(
+        return RequestCache.read(
                 new Key(projects), () -> new Sheet(SharedExpenses.byContribution(entries.of(List.of(), projects))));
     }
 

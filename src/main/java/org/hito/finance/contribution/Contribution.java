@@ -9,7 +9,7 @@ import org.hito.finance.ledger.Spendings;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.NormalisedNumbers;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -110,8 +110,8 @@ public record Contribution(
 
     /** A withdrawn or annulled pledge accepts no command. */
     Permission standing(Permission team) {
-        return team.unless(annulled, () -> new StateMoved("problem.record-annulled"))
-                .unless(withdrawn, () -> new StateMoved("problem.contribution-withdrawn"));
+        return team.unless(annulled, () -> new StateConflict("problem.record-annulled"))
+                .unless(withdrawn, () -> new StateConflict("problem.contribution-withdrawn"));
     }
 
     public boolean open() {

@@ -9,7 +9,7 @@ import org.hito.initiative.TeamAccess;
 import org.hito.platform.Cursor;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
-import org.hito.platform.past.Past;
+import org.hito.platform.past.AsOfReader;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -33,18 +33,18 @@ public class ContributionList implements SubjectLoader<Contribution> {
     private final ContributionTable table;
     private final TeamAccess access;
     private final FundedProjectLookup projects;
-    private final Past past;
+    private final AsOfReader asOfReader;
 
-    ContributionList(ContributionTable table, TeamAccess access, FundedProjectLookup projects, Past past) {
+    ContributionList(ContributionTable table, TeamAccess access, FundedProjectLookup projects, AsOfReader asOfReader) {
         this.table = table;
         this.access = access;
         this.projects = projects;
-        this.past = past;
+        this.asOfReader = asOfReader;
     }
 
     /** Returns the contribution if the current user is in its initiative's team or is an auditor. */
     public Contribution readable(UUID id) {
-        return past.there("contribution", id, () -> loadReadable(id));
+        return asOfReader.readExisting("contribution", id, () -> loadReadable(id));
     }
 
     private Contribution loadReadable(UUID id) {

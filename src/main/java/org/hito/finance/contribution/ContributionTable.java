@@ -12,7 +12,7 @@ import java.util.UUID;
 import org.hito.annulment.Annulments;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.ReadOnce;
+import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -66,7 +66,7 @@ class ContributionTable {
 
     /** Also finds one that is withdrawn or annulled. */
     Optional<Contribution> find(UUID id) {
-        return ReadOnce.read(
+        return RequestCache.read(
                 new One(id),
                 () -> jdbc.sql(select() + " WHERE id = ?").param(id).query(ROW).optional());
     }
@@ -104,7 +104,7 @@ class ContributionTable {
     }
 
     List<Contribution> ofProject(UUID project) {
-        return ReadOnce.read(new OfProject(project), () -> active("project = ?", project));
+        return RequestCache.read(new OfProject(project), () -> active("project = ?", project));
     }
 
     private record OfProject(UUID id) {}

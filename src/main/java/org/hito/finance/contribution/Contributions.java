@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import org.hito.finance.ledger.Movement;
 import org.hito.finance.period.MoneyChanges;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.NotFound;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -37,7 +37,7 @@ public class Contributions {
     private final ContributionTable table;
     private final MovementTable movements;
     private final ContributionAuditWriter auditLog;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final CommunityCalendar calendar;
     private final Clock clock;
     private final MoneyChanges changes;
@@ -47,7 +47,7 @@ public class Contributions {
             ContributionTable table,
             MovementTable movements,
             ContributionAuditWriter auditLog,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             CommunityCalendar calendar,
             Clock clock,
             MoneyChanges changes,
@@ -55,7 +55,7 @@ public class Contributions {
         this.table = table;
         this.movements = movements;
         this.auditLog = auditLog;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.calendar = calendar;
         this.clock = clock;
         this.changes = changes;
@@ -235,7 +235,7 @@ public class Contributions {
                 null,
                 List.of(),
                 form,
-                currentActor.get().person(),
+                currentUser.get().person(),
                 now()));
     }
 

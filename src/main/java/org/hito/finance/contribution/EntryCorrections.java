@@ -22,7 +22,7 @@ import org.hito.finance.period.MoneyChanges;
 import org.hito.form.FieldError;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.correction.Correctable;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.FormInput;
@@ -189,7 +189,7 @@ class EntryCorrections implements Correctable<LedgerEntry> {
         Values values = input.validate(Values.class, answers -> check(entry, contribution, input, answers));
         Set<String> changed = EntryForm.changed(input, input.data());
         if (changed.isEmpty()) {
-            throw StateMoved.slip("problem.record-unchanged");
+            throw StateConflict.harmless("problem.record-unchanged");
         }
         limits.check(entry, contribution, values.amount());
         UUID source = Objects.requireNonNullElse(entry.contribution(), entry.project());

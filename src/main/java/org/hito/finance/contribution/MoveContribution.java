@@ -15,7 +15,7 @@ import org.hito.finance.ledger.Spendings;
 import org.hito.finance.period.MoneyChanges;
 import org.hito.form.FieldError;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
@@ -36,7 +36,7 @@ class MoveContribution {
     private final MoneyChanges changes;
     private final RejectedMovementLogger refusals;
     private final ContributionAuditWriter auditLog;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final CommunityCalendar calendar;
     private final Clock clock;
 
@@ -49,7 +49,7 @@ class MoveContribution {
             MoneyChanges changes,
             RejectedMovementLogger refusals,
             ContributionAuditWriter auditLog,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             CommunityCalendar calendar,
             Clock clock) {
         this.contributions = contributions;
@@ -60,7 +60,7 @@ class MoveContribution {
         this.changes = changes;
         this.refusals = refusals;
         this.auditLog = auditLog;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.calendar = calendar;
         this.clock = clock;
     }
@@ -120,7 +120,7 @@ class MoveContribution {
                 form.budgetLine(),
                 Objects.requireNonNullElse(form.evidence(), List.of()),
                 form(kind),
-                currentActor.person(),
+                currentUser.person(),
                 clock.instant());
     }
 

@@ -3,9 +3,9 @@ package org.hito.finance.contribution;
 import java.math.BigDecimal;
 import org.hito.finance.ledger.AmountDoubts;
 import org.hito.finance.ledger.Movement;
-import org.hito.platform.Doubts;
+import org.hito.platform.PlausibilityWarnings;
 import org.hito.platform.web.Amounts;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.springframework.stereotype.Component;
 
 /** Raises plausibility warnings about a receipt or a direct expense that is about to be stored. */
@@ -14,24 +14,24 @@ class MovementDoubts {
 
     private final AmountDoubts general;
     private final Balances balances;
-    private final Doubts doubts;
+    private final PlausibilityWarnings plausibilityWarnings;
     private final Amounts amounts;
     private final MovementTable movements;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
 
     MovementDoubts(
             AmountDoubts general,
             Balances balances,
-            Doubts doubts,
+            PlausibilityWarnings plausibilityWarnings,
             Amounts amounts,
             MovementTable movements,
-            Moments moments) {
+            DateFormatter dateFormatter) {
         this.general = general;
         this.balances = balances;
-        this.doubts = doubts;
+        this.plausibilityWarnings = plausibilityWarnings;
         this.amounts = amounts;
         this.movements = movements;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
     }
 
     void check(Contribution contribution, Movement movement) {
@@ -40,14 +40,14 @@ class MovementDoubts {
         if (movement.kind() == Movement.Kind.SPENT) {
             BigDecimal balance = balances.of(contribution).left();
             if (amount.compareTo(balance) > 0) {
-                doubts.raise(
+                plausibilityWarnings.raise(
                         "ABOVE_BALANCE", amounts.of(balance, currency), amounts.of(amount.subtract(balance), currency));
-            } else if (movement.day().isBefore(moments.today())) {
+            } else if (movement.day().isBefore(dateFormatter.today())) {
                 checkCashOnDay(contribution, movement);
             }
             general.checkInvoice(contribution.initiative(), movement.payee(), movement.invoiceNumber());
         } else if (amount.compareTo(contribution.unreceived()) > 0) {
-            doubts.raise("ABOVE_PLEDGE", amounts.of(amount, currency), amounts.of(contribution.unreceived(), currency));
+            plausibilityWarnings.raise("ABOVE_PLEDGE", amounts.of(amount, currency), amounts.of(contribution.unreceived(), currency));
         }
         general.checkMovement(contribution.initiative(), contribution.id(), movement.kind(), amount, currency);
     }
@@ -61,9 +61,9 @@ class MovementDoubts {
                         : it.amount().negate())
                 .reduce(BigDecimal.ZERO, BigDecimal::add);
         if (expense.amount().compareTo(cash) > 0) {
-            doubts.raise(
+            plausibilityWarnings.raise(
                     "BEFORE_RECEIPTS",
-                    moments.day(expense.day()),
+                    dateFormatter.day(expense.day()),
                     amounts.of(cash.max(BigDecimal.ZERO), contribution.currency()));
         }
     }

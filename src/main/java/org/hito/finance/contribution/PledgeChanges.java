@@ -11,7 +11,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.annulment.Annulments;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -25,13 +25,13 @@ public class PledgeChanges {
             .formatted(Annulments.notAnnulled(PledgeChange.WRITE_OFF, "it.id"));
 
     private final JdbcClient jdbc;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final CommunityCalendar calendar;
     private final Clock clock;
 
-    PledgeChanges(JdbcClient jdbc, CurrentActor currentActor, CommunityCalendar calendar, Clock clock) {
+    PledgeChanges(JdbcClient jdbc, CurrentUser currentUser, CommunityCalendar calendar, Clock clock) {
         this.jdbc = jdbc;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.calendar = calendar;
         this.clock = clock;
     }
@@ -76,7 +76,7 @@ public class PledgeChanges {
                 before.due(),
                 PledgeTerms.of(before).terms(),
                 grounds,
-                currentActor.person(),
+                currentUser.person(),
                 clock.instant(),
                 false);
         jdbc.sql(

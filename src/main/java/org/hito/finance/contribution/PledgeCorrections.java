@@ -20,7 +20,7 @@ import org.hito.initiative.TeamAccess;
 import org.hito.organisation.correction.FormerContributors;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.correction.Correctable;
 import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.TaskForms;
@@ -154,7 +154,7 @@ class PledgeCorrections implements Correctable<Contribution> {
         PledgeTerms terms =
                 typed.by(organisation).usable(before.from(), before.until()).on(pledgedOn);
         if (terms.equals(PledgeTerms.of(before))) {
-            throw StateMoved.slip("problem.record-unchanged");
+            throw StateConflict.harmless("problem.record-unchanged");
         }
         check(before, terms);
         LocalDate day = Objects.requireNonNullElse(terms.pledgedOn(), before.day());
@@ -191,7 +191,7 @@ class PledgeCorrections implements Correctable<Contribution> {
             doubts.checkDates(pledgedOn, terms.due());
         }
         if (terms.amount().compareTo(before.writtenOff()) < 0) {
-            throw new StateMoved("problem.contribution-below-write-off", before.writtenOff(), before.currency());
+            throw new StateConflict("problem.contribution-below-write-off", before.writtenOff(), before.currency());
         }
         if (!before.cash() && terms.amount().compareTo(before.received()) < 0) {
             refuse("problem.contribution-below-received", before, LedgerEntry::receipt);

@@ -3,7 +3,7 @@ package org.hito.finance.contribution;
 import java.math.BigDecimal;
 import java.util.List;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.springframework.stereotype.Component;
 
 /** Stores a correction, rescheduling or write-off of a pledge with its audit entry. The caller holds the pledge's lock. */
@@ -50,6 +50,6 @@ class PledgeEdits {
     /** Rescheduling and writing off need something that is still expected. */
     static Permission outstanding(Contribution it) {
         return Permission.granted()
-                .unless(it.outstanding().signum() == 0, () -> StateMoved.slip("problem.contribution-settled"));
+                .unless(it.outstanding().signum() == 0, () -> StateConflict.harmless("problem.contribution-settled"));
     }
 }

@@ -75,7 +75,7 @@ public class RejectedMovementLogger {
                     ? Optional.of(TO_A_FIRM)
                     : Optional.empty();
         }
-        return refusal.refuses() && refusal.status() == HttpStatus.CONFLICT
+        return refusal.countsAsRejection() && refusal.status() == HttpStatus.CONFLICT
                 ? Optional.of(refusal.type().replace('-', '_').toUpperCase(Locale.ROOT))
                 : Optional.empty();
     }

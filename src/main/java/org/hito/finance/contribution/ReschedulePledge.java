@@ -8,7 +8,7 @@ import org.hito.command.InputCommand;
 import org.hito.finance.period.MoneyChanges;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.annotation.Order;
 
@@ -54,7 +54,7 @@ public class ReschedulePledge implements InputCommand<Contribution, ReschedulePl
         String grounds = check.grounds(input.grounds());
         check.validate();
         if (due.equals(contribution.due())) {
-            throw StateMoved.slip("problem.record-unchanged");
+            throw StateConflict.harmless("problem.record-unchanged");
         }
         changes.announce(contribution.initiative(), grounds, contribution.expectedOn(), due);
         table.reschedule(contribution.id(), due);

@@ -12,7 +12,7 @@ import org.hito.command.ReasonRequest;
 import org.hito.finance.period.MoneyChanges;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.springframework.core.annotation.Order;
 
 /** Withdraws a pledge that will not be fulfilled. This is impossible once something has been received. */
@@ -58,7 +58,7 @@ public class WithdrawContribution implements InputCommand<Contribution, ReasonRe
     public Permission precondition(Contribution contribution) {
         Permission open = contribution
                 .standing(Permission.granted())
-                .unless(contribution.received().signum() > 0, () -> new StateMoved("problem.contribution-received"));
+                .unless(contribution.received().signum() > 0, () -> new StateConflict("problem.contribution-received"));
         return open.isGranted() ? projects.mayWithdraw(contribution) : open;
     }
 

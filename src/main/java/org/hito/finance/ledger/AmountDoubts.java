@@ -4,10 +4,10 @@ import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.Objects;
 import java.util.UUID;
-import org.hito.platform.Doubts;
-import org.hito.platform.PlainName;
+import org.hito.platform.PlausibilityWarnings;
+import org.hito.platform.NameNormaliser;
 import org.hito.platform.web.Amounts;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -24,23 +24,23 @@ public class AmountDoubts {
     private final JdbcClient jdbc;
     private final LedgerEntries entries;
     private final EntryTitles titles;
-    private final Doubts doubts;
+    private final PlausibilityWarnings plausibilityWarnings;
     private final Amounts amounts;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
 
     AmountDoubts(
             JdbcClient jdbc,
             LedgerEntries entries,
             EntryTitles titles,
-            Doubts doubts,
+            PlausibilityWarnings plausibilityWarnings,
             Amounts amounts,
-            Moments moments) {
+            DateFormatter dateFormatter) {
         this.jdbc = jdbc;
         this.entries = entries;
         this.titles = titles;
-        this.doubts = doubts;
+        this.plausibilityWarnings = plausibilityWarnings;
         this.amounts = amounts;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
     }
 
     /**
@@ -80,7 +80,7 @@ public class AmountDoubts {
 
     private void compare(BigDecimal amount, BigDecimal usual, String currency) {
         if (amount.compareTo(usual.multiply(UNUSUAL_FACTOR)) >= 0) {
-            doubts.raise("UNUSUAL_AMOUNT", amounts.of(amount, currency), amounts.of(usual, currency));
+            plausibilityWarnings.raise("UNUSUAL_AMOUNT", amounts.of(amount, currency), amounts.of(usual, currency));
         }
     }
 
@@ -89,16 +89,16 @@ public class AmountDoubts {
             return;
         }
         entries.withInvoice(initiative, invoice).stream()
-                .filter(it -> PlainName.withoutLegalForm(Objects.toString(it.payee(), ""))
-                        .equals(PlainName.withoutLegalForm(payee)))
+                .filter(it -> NameNormaliser.withoutLegalForm(Objects.toString(it.payee(), ""))
+                        .equals(NameNormaliser.withoutLegalForm(payee)))
                 .findFirst()
-                .ifPresent(it -> doubts.raise("DUPLICATE_INVOICE", invoice, payee, titles.of(it)));
+                .ifPresent(it -> plausibilityWarnings.raise("DUPLICATE_INVOICE", invoice, payee, titles.of(it)));
     }
 
     /** @param pledgedOn null unless the user has stated it */
     public void checkDates(@Nullable LocalDate pledgedOn, @Nullable LocalDate due) {
         if (pledgedOn != null && due != null && due.isBefore(pledgedOn)) {
-            doubts.raise("DUE_BEFORE_PLEDGE", moments.day(due));
+            plausibilityWarnings.raise("DUE_BEFORE_PLEDGE", dateFormatter.day(due));
         }
     }
 }

@@ -5,7 +5,7 @@ import java.util.stream.Stream;
 import org.hito.annulment.DependentRecords;
 import org.hito.annulment.DependentRecords.Dependent;
 import org.hito.platform.web.Amounts;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
@@ -15,17 +15,17 @@ import org.springframework.stereotype.Component;
 public class EntryTitles {
 
     private final Amounts amounts;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
     private final MessageSource messages;
 
-    EntryTitles(Amounts amounts, Moments moments, MessageSource messages) {
+    EntryTitles(Amounts amounts, DateFormatter dateFormatter, MessageSource messages) {
         this.amounts = amounts;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
         this.messages = messages;
     }
 
     public String of(LedgerEntry it) {
-        Object[] arguments = {amounts.of(it.amount(), it.currency()), moments.day(it.day()), it.concept()};
+        Object[] arguments = {amounts.of(it.amount(), it.currency()), dateFormatter.day(it.day()), it.concept()};
         return messages.getMessage("ledger.entry." + it.kind(), arguments, LocaleContextHolder.getLocale());
     }
 

@@ -13,9 +13,9 @@ import org.hito.organisation.register.NormalisedNumbers;
 import org.hito.platform.Cursor;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
-import org.hito.platform.ReadOnce;
+import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
-import org.hito.platform.SearchWords;
+import org.hito.platform.SearchPatterns;
 import org.hito.platform.list.SortKey;
 import org.hito.platform.list.SqlSource;
 import org.jspecify.annotations.Nullable;
@@ -55,7 +55,7 @@ public class LedgerEntries {
 
     /** Also finds an annulled entry. */
     public Optional<LedgerEntry> find(UUID id) {
-        return ReadOnce.read(new One(id), () -> select("SELECT * FROM finance_movement_entered WHERE id = ?")
+        return RequestCache.read(new One(id), () -> select("SELECT * FROM finance_movement_entered WHERE id = ?")
                 .param(id)
                 .query(ROW)
                 .optional());
@@ -152,7 +152,7 @@ public class LedgerEntries {
     }
 
     private static String from(@Nullable UUID initiative, LedgerFilter filter) {
-        String searched = SearchWords.plainSql(
+        String searched = SearchPatterns.plainSql(
                 "concat_ws(' ', concept, payee, contract_number, invoice_number, budget_line, " + CONTRIBUTOR + ")");
         return "FROM finance_movement_entered m WHERE " + (filter.listsAnnulled() ? "annulled" : "NOT annulled")
                 + (initiative == null
@@ -175,6 +175,6 @@ public class LedgerEntries {
                 .param("ofProjects", filter.funds() == LedgerFilter.Funds.PROJECTS)
                 .param("project", filter.project())
                 .param("contribution", filter.contribution())
-                .param("words", SearchWords.all(Objects.toString(filter.q(), "")));
+                .param("words", SearchPatterns.all(Objects.toString(filter.q(), "")));
     }
 }

@@ -7,7 +7,7 @@ import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
-import org.hito.platform.Doubts;
+import org.hito.platform.PlausibilityWarnings;
 import org.hito.platform.web.Amounts;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -20,7 +20,7 @@ public class ProjectExpenses {
     private final Spendings spendings;
     private final LedgerEntries entries;
     private final AmountDoubts amountDoubts;
-    private final Doubts doubts;
+    private final PlausibilityWarnings plausibilityWarnings;
     private final Amounts amounts;
     private final AuditLog auditLog;
 
@@ -28,13 +28,13 @@ public class ProjectExpenses {
             Spendings spendings,
             LedgerEntries entries,
             AmountDoubts amountDoubts,
-            Doubts doubts,
+            PlausibilityWarnings plausibilityWarnings,
             Amounts amounts,
             AuditLog auditLog) {
         this.spendings = spendings;
         this.entries = entries;
         this.amountDoubts = amountDoubts;
-        this.doubts = doubts;
+        this.plausibilityWarnings = plausibilityWarnings;
         this.amounts = amounts;
         this.auditLog = auditLog;
     }
@@ -52,7 +52,7 @@ public class ProjectExpenses {
                 .max(BigDecimal.ZERO);
         // A project whose receipts are not recorded has no balance to compare with.
         if (cash.stream().anyMatch(LedgerEntry::receipt) && it.amount().compareTo(available) > 0) {
-            doubts.raise("ABOVE_PROJECT_CASH", amounts.of(available, Spendings.CURRENCY));
+            plausibilityWarnings.raise("ABOVE_PROJECT_CASH", amounts.of(available, Spendings.CURRENCY));
         }
     }
 

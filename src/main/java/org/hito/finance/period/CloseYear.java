@@ -16,9 +16,9 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeLocks;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 
@@ -44,7 +44,7 @@ public class CloseYear implements InputCommand<Initiative, CloseYear.YearToClose
     private final InitiativeLocks locks;
     private final CommunityCalendar calendar;
     private final AuditLog auditLog;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final Clock clock;
 
     CloseYear(
@@ -53,14 +53,14 @@ public class CloseYear implements InputCommand<Initiative, CloseYear.YearToClose
             InitiativeLocks locks,
             CommunityCalendar calendar,
             AuditLog auditLog,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             Clock clock) {
         this.years = years;
         this.access = access;
         this.locks = locks;
         this.calendar = calendar;
         this.auditLog = auditLog;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.clock = clock;
     }
 
@@ -79,10 +79,10 @@ public class CloseYear implements InputCommand<Initiative, CloseYear.YearToClose
         check.validate();
         locks.lock(initiative.id());
         if (years.of(initiative.id()).stream().anyMatch(it -> it.year() == year)) {
-            throw StateMoved.slip("problem.year-already-closed", String.valueOf(year));
+            throw StateConflict.harmless("problem.year-already-closed", String.valueOf(year));
         }
         ClosedYear closed =
-                new ClosedYear(UUID.randomUUID(), initiative.id(), year, currentActor.person(), clock.instant());
+                new ClosedYear(UUID.randomUUID(), initiative.id(), year, currentUser.person(), clock.instant());
         years.add(closed);
         auditLog.record(ClosedYearRecords.TYPE.entry(ClosedYearRecords.CLOSED, closed));
         return closed;

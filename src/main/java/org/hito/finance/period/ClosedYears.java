@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.annulment.Annulments;
-import org.hito.platform.ReadOnce;
+import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -26,7 +26,7 @@ public class ClosedYears {
 
     /** The years that are closed now, oldest first. */
     public List<ClosedYear> of(UUID initiative) {
-        return ReadOnce.read(new Key(initiative), () -> jdbc.sql(
+        return RequestCache.read(new Key(initiative), () -> jdbc.sql(
                         "SELECT * FROM finance_closed_year it WHERE initiative = ? AND %s ORDER BY year"
                                 .formatted(Annulments.notAnnulled(TYPE, "it.id")))
                 .param(initiative)

@@ -11,7 +11,7 @@ import org.hito.audit.AuditEntry;
 import org.hito.identity.People;
 import org.hito.initiative.Team;
 import org.hito.initiative.TeamRole;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.task.TaskForms;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
@@ -63,10 +63,10 @@ public class MoneyChanges {
     private void changeClosed(ClosedYear closed, @Nullable String grounds) {
         String year = String.valueOf(closed.year());
         if (!team.holds(closed.initiative(), people.current().id(), TeamRole.DIRECTOR)) {
-            throw new StateMoved("problem.year-closed", year);
+            throw new StateConflict("problem.year-closed", year);
         }
         if (grounds == null || grounds.isBlank()) {
-            throw StateMoved.slip("problem.year-closed-grounds", year);
+            throw StateConflict.harmless("problem.year-closed-grounds", year);
         }
         auditLog.record(AuditEntry.of(AuditStream.initiative(closed.initiative()), ClosedYearRecords.CHANGED)
                 .with("year", closed.year())

@@ -13,9 +13,9 @@ import org.hito.platform.NotFound;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.platform.list.SqlSource;
-import org.hito.platform.past.Past;
+import org.hito.platform.past.AsOfReader;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -39,7 +39,7 @@ public class ChargeList implements SubjectLoader<Charge> {
     private final PaymentTable payments;
     private final ChargeChangeTable changes;
     private final TeamAccess access;
-    private final Past past;
+    private final AsOfReader asOfReader;
     private final ChargedServices deliveries;
 
     ChargeList(
@@ -47,18 +47,18 @@ public class ChargeList implements SubjectLoader<Charge> {
             PaymentTable payments,
             ChargeChangeTable changes,
             TeamAccess access,
-            Past past,
+            AsOfReader asOfReader,
             ChargedServices deliveries) {
         this.table = table;
         this.payments = payments;
         this.changes = changes;
         this.access = access;
-        this.past = past;
+        this.asOfReader = asOfReader;
         this.deliveries = deliveries;
     }
 
     public Charge get(UUID id) {
-        return past.there(deliveries.table(), id, () -> visible(table.find(id)));
+        return asOfReader.readExisting(deliveries.table(), id, () -> visible(table.find(id)));
     }
 
     private Charge visible(Optional<Charge> found) {
@@ -149,13 +149,13 @@ public class ChargeList implements SubjectLoader<Charge> {
     /** Denied once the charge is paid in full. */
     static Permission unpaid(Charge charge) {
         return Permission.granted()
-                .unless(charge.settled(), () -> StateMoved.slip("problem.charge-paid", charge.firm()));
+                .unless(charge.settled(), () -> StateConflict.harmless("problem.charge-paid", charge.firm()));
     }
 
     /** Denied once the charge is paid in full or written off. */
     public static Permission expected(Charge charge) {
         return unpaid(charge)
-                .unless(charge.writtenOff(), () -> StateMoved.slip("problem.charge-written-off", charge.firm()));
+                .unless(charge.writtenOff(), () -> StateConflict.harmless("problem.charge-written-off", charge.firm()));
     }
 
     private static ChargeTable.Filter readableFilter(Filter filter) {

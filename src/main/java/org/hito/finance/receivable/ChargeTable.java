@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.ReadOnce;
+import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
 import org.hito.platform.list.SortKey;
 import org.hito.platform.list.SqlSource;
@@ -76,7 +76,7 @@ class ChargeTable {
     }
 
     Optional<Charge> find(UUID delivery) {
-        return ReadOnce.read(new One(delivery), () -> statement("SELECT * FROM " + CHARGES + " WHERE id = :id")
+        return RequestCache.read(new One(delivery), () -> statement("SELECT * FROM " + CHARGES + " WHERE id = :id")
                 .param("id", delivery)
                 .query(ROW)
                 .optional());

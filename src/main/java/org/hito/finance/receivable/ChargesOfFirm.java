@@ -14,7 +14,7 @@ import org.hito.organisation.register.OrganisationProfileSource;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.TimelineKind;
 import org.hito.platform.web.Amounts;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -29,7 +29,7 @@ class ChargesOfFirm implements OrganisationProfileSource {
     private final ChargeTable table;
     private final ClosureOutcomes settled;
     private final Amounts amounts;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
     private final MessageSource messages;
     private final Initiatives initiatives;
     private final TeamAccess team;
@@ -38,14 +38,14 @@ class ChargesOfFirm implements OrganisationProfileSource {
             ChargeTable table,
             ClosureOutcomes settled,
             Amounts amounts,
-            Moments moments,
+            DateFormatter dateFormatter,
             MessageSource messages,
             Initiatives initiatives,
             TeamAccess team) {
         this.table = table;
         this.settled = settled;
         this.amounts = amounts;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
         this.messages = messages;
         this.initiatives = initiatives;
         this.team = team;
@@ -104,7 +104,7 @@ class ChargesOfFirm implements OrganisationProfileSource {
                     it.day());
         }
         String owed =
-                text(words(it), amounts.of(it.left(), it.currency()), moments.day(it.day()), moments.day(it.payBy()));
+                text(words(it), amounts.of(it.left(), it.currency()), dateFormatter.day(it.day()), dateFormatter.day(it.payBy()));
         String collector = it.writtenOff() ? null : settled.recordedOutcomeText(it.initiative(), it.id());
         return new Line(
                 it.serviceName(),

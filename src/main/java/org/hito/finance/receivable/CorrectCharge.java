@@ -10,9 +10,9 @@ import org.hito.command.CommandRoute;
 import org.hito.command.Edit;
 import org.hito.form.FieldError;
 import org.hito.initiative.TeamAccess;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
@@ -40,7 +40,7 @@ public class CorrectCharge implements FormCommand<Charge, Charge>, Edit<Charge> 
     private final ChargeList charges;
     private final ChargeChangeTable changes;
     private final ChargeAuditWriter auditLog;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final Clock clock;
     private final JsonMapper json;
     private final TeamAccess team;
@@ -50,7 +50,7 @@ public class CorrectCharge implements FormCommand<Charge, Charge>, Edit<Charge> 
             ChargeList charges,
             ChargeChangeTable changes,
             ChargeAuditWriter auditLog,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             Clock clock,
             JsonMapper json,
             TeamAccess team,
@@ -58,7 +58,7 @@ public class CorrectCharge implements FormCommand<Charge, Charge>, Edit<Charge> 
         this.charges = charges;
         this.changes = changes;
         this.auditLog = auditLog;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.clock = clock;
         this.json = json;
         this.team = team;
@@ -91,7 +91,7 @@ public class CorrectCharge implements FormCommand<Charge, Charge>, Edit<Charge> 
         if (form.amount().compareTo(charge.amount()) == 0
                 && form.payBy().equals(charge.payBy())
                 && !charge.writtenOff()) {
-            throw StateMoved.slip("problem.charge-as-it-was");
+            throw StateConflict.harmless("problem.charge-as-it-was");
         }
         changes.add(new ChargeChange(
                 UUID.randomUUID(),
@@ -101,7 +101,7 @@ public class CorrectCharge implements FormCommand<Charge, Charge>, Edit<Charge> 
                 charge.payBy(),
                 null,
                 form.grounds().strip(),
-                currentActor.person(),
+                currentUser.person(),
                 clock.instant()));
         services.correct(id, form.amount(), form.payBy());
         Charge now = charges.get(id);

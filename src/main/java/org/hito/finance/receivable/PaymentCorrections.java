@@ -10,9 +10,9 @@ import org.hito.initiative.TeamAccess;
 import org.hito.organisation.register.NormalisedNumbers;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.platform.web.Amounts;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.hito.workflow.correction.Correctable;
 import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
@@ -40,7 +40,7 @@ class PaymentCorrections implements Correctable<PaymentCorrections.ChargePayment
     private final TeamAccess team;
     private final ObjectProvider<TaskForms> forms;
     private final Amounts amounts;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
     private final MessageSource messages;
     private final DirectorMoneyNotifier director;
 
@@ -54,7 +54,7 @@ class PaymentCorrections implements Correctable<PaymentCorrections.ChargePayment
             TeamAccess team,
             ObjectProvider<TaskForms> forms,
             Amounts amounts,
-            Moments moments,
+            DateFormatter dateFormatter,
             MessageSource messages,
             DirectorMoneyNotifier director) {
         this.payments = payments;
@@ -66,7 +66,7 @@ class PaymentCorrections implements Correctable<PaymentCorrections.ChargePayment
         this.team = team;
         this.forms = forms;
         this.amounts = amounts;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
         this.messages = messages;
         this.director = director;
     }
@@ -101,7 +101,7 @@ class PaymentCorrections implements Correctable<PaymentCorrections.ChargePayment
     public String title(ChargePayment it) {
         Object[] arguments = {
             amounts.of(it.payment().amount(), it.charge().currency()),
-            moments.day(it.payment().day()),
+            dateFormatter.day(it.payment().day()),
             it.charge().firm()
         };
         return messages.getMessage("charge.payment.title", arguments, LocaleContextHolder.getLocale());
@@ -144,7 +144,7 @@ class PaymentCorrections implements Correctable<PaymentCorrections.ChargePayment
         if (form.amount().compareTo(before.amount()) == 0
                 && form.day().equals(before.day())
                 && form.evidence().equals(before.evidence())) {
-            throw StateMoved.slip("problem.record-unchanged");
+            throw StateConflict.harmless("problem.record-unchanged");
         }
         changes.announce(initiative(it), grounds, before.day(), form.day());
         UUID id = UUID.randomUUID();

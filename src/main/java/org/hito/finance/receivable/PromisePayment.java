@@ -4,7 +4,7 @@ import java.time.Clock;
 import java.time.LocalDate;
 import java.util.Objects;
 import java.util.UUID;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -16,13 +16,13 @@ public class PromisePayment {
 
     private final ChargeChangeTable changes;
     private final ChargeAuditWriter auditLog;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final Clock clock;
 
-    PromisePayment(ChargeChangeTable changes, ChargeAuditWriter auditLog, CurrentActor currentActor, Clock clock) {
+    PromisePayment(ChargeChangeTable changes, ChargeAuditWriter auditLog, CurrentUser currentUser, Clock clock) {
         this.changes = changes;
         this.auditLog = auditLog;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.clock = clock;
     }
 
@@ -37,7 +37,7 @@ public class PromisePayment {
                 charge.payBy(),
                 day,
                 said,
-                currentActor.get().person(),
+                currentUser.get().person(),
                 clock.instant()));
         auditLog.promised(charge, day, said);
     }

@@ -10,7 +10,7 @@ import org.hito.finance.period.MoneyChanges;
 import org.hito.form.FieldError;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.CommandForm;
@@ -40,7 +40,7 @@ public class RecordPayment implements FormCommand<Charge, Charge> {
     private final PaymentTable payments;
     private final ChargeAuditWriter auditLog;
     private final ApplicationEventPublisher events;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final CommunityCalendar calendar;
     private final Clock clock;
     private final JsonMapper json;
@@ -52,7 +52,7 @@ public class RecordPayment implements FormCommand<Charge, Charge> {
             PaymentTable payments,
             ChargeAuditWriter auditLog,
             ApplicationEventPublisher events,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             CommunityCalendar calendar,
             Clock clock,
             JsonMapper json,
@@ -62,7 +62,7 @@ public class RecordPayment implements FormCommand<Charge, Charge> {
         this.payments = payments;
         this.auditLog = auditLog;
         this.events = events;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.calendar = calendar;
         this.clock = clock;
         this.json = json;
@@ -107,7 +107,7 @@ public class RecordPayment implements FormCommand<Charge, Charge> {
     Charge add(Charge charge, UUID paymentId, RecordPaymentForm form, Map<String, String> evidence) {
         UUID id = charge.id();
         Payment payment = new Payment(
-                paymentId, id, form.day(), form.amount(), form.evidence(), currentActor.person(), clock.instant());
+                paymentId, id, form.day(), form.amount(), form.evidence(), currentUser.person(), clock.instant());
         payments.add(payment);
         auditLog.paid(charge, payment, evidence);
         Charge now = charges.get(id);

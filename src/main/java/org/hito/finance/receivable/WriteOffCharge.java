@@ -6,7 +6,7 @@ import org.hito.command.CommandRoute;
 import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.initiative.TeamAccess;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
@@ -32,7 +32,7 @@ public class WriteOffCharge implements FormCommand<Charge, None> {
     private final ChargeChangeTable changes;
     private final ChargeAuditWriter auditLog;
     private final ApplicationEventPublisher events;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final Clock clock;
     private final TeamAccess team;
     private final ChargedServices services;
@@ -41,14 +41,14 @@ public class WriteOffCharge implements FormCommand<Charge, None> {
             ChargeChangeTable changes,
             ChargeAuditWriter auditLog,
             ApplicationEventPublisher events,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             Clock clock,
             TeamAccess team,
             ChargedServices services) {
         this.changes = changes;
         this.auditLog = auditLog;
         this.events = events;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.clock = clock;
         this.team = team;
         this.services = services;
@@ -81,7 +81,7 @@ public class WriteOffCharge implements FormCommand<Charge, None> {
                 charge.payBy(),
                 null,
                 grounds,
-                currentActor.person(),
+                currentUser.person(),
                 clock.instant()));
         services.writeOff(charge.id());
         auditLog.writtenOff(charge, grounds);

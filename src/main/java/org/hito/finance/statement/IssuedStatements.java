@@ -10,7 +10,7 @@ import java.util.function.Function;
 import org.hito.annulment.Annulments;
 import org.hito.audit.AuditLog;
 import org.hito.initiative.InitiativeAccess;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Cursor;
 import org.hito.platform.Ids;
 import org.hito.platform.NotFound;
@@ -56,7 +56,7 @@ public class IssuedStatements {
     private final JsonMapper json;
     private final InitiativeAccess access;
     private final AuditLog auditLog;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final Clock clock;
 
     IssuedStatements(
@@ -64,13 +64,13 @@ public class IssuedStatements {
             JsonMapper json,
             InitiativeAccess access,
             AuditLog auditLog,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             Clock clock) {
         this.jdbc = jdbc;
         this.json = json;
         this.access = access;
         this.auditLog = auditLog;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.clock = clock;
     }
 
@@ -141,7 +141,7 @@ public class IssuedStatements {
                 hash.apply(StatementFormat.PDF),
                 hash.apply(StatementFormat.XLSX),
                 hash.apply(StatementFormat.JSON),
-                currentActor.person(),
+                currentUser.person(),
                 clock.instant(),
                 false);
         String figures =

@@ -13,7 +13,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.organisation.register.NormalisedNumbers;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 
@@ -59,7 +59,7 @@ public record BudgetLineTotal(
     public static List<BudgetLineTotal> sum(Stream<BudgetLineTotal> all) {
         Map<List<String>, BudgetLineTotal> lines = new HashMap<>();
         all.forEach(it -> lines.merge(
-                List.of(it.currency, PlainName.of(Objects.toString(it.budgetLine, ""))), it, BudgetLineTotal::plus));
+                List.of(it.currency, NameNormaliser.of(Objects.toString(it.budgetLine, ""))), it, BudgetLineTotal::plus));
         return lines.values().stream()
                 .sorted(Comparator.comparing(BudgetLineTotal::currency)
                         .thenComparing(it -> it.operations.add(it.projects).negate())

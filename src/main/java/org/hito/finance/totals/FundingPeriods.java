@@ -18,7 +18,7 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Team;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.ReadOnce;
+import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -110,7 +110,7 @@ public class FundingPeriods {
     }
 
     private Map<UUID, List<MovementSum>> movements(Collection<UUID> initiatives) {
-        return ReadOnce.read(new Key(Set.copyOf(initiatives)), () -> jdbc
+        return RequestCache.read(new Key(Set.copyOf(initiatives)), () -> jdbc
                 .sql(
                         """
                         SELECT initiative, contribution, project IS NOT NULL AS of_project, kind, extract(year FROM day)::int AS year,

@@ -13,7 +13,7 @@ import org.hito.finance.contribution.Contributions;
 import org.hito.finance.contribution.ResourcePlan;
 import org.hito.finance.contribution.ResourcePlans;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.ReadOnce;
+import org.hito.platform.RequestCache;
 import org.springframework.stereotype.Component;
 
 /** Sums the money of several initiatives at once. The caller checks who may read it. */
@@ -41,11 +41,11 @@ public class FundingSummaries {
     }
 
     Map<UUID, ResourcePlan> plans(Collection<UUID> initiatives) {
-        return ReadOnce.read(new Plans(Set.copyOf(initiatives)), () -> plans.ofAll(initiatives));
+        return RequestCache.read(new Plans(Set.copyOf(initiatives)), () -> plans.ofAll(initiatives));
     }
 
     Map<UUID, List<Contribution>> contributions(Collection<UUID> initiatives) {
-        return ReadOnce.read(new Pledges(Set.copyOf(initiatives)), () -> contributions.ofAll(initiatives).stream()
+        return RequestCache.read(new Pledges(Set.copyOf(initiatives)), () -> contributions.ofAll(initiatives).stream()
                 .collect(groupingBy(Contribution::initiative)));
     }
 

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import org.hito.finance.ledger.Movement;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 import org.jspecify.annotations.Nullable;
 
 /** The sum of the entries that agree in all other components. */
@@ -26,7 +26,7 @@ record MovementSum(
 
     /** What names a budget line in the totals. */
     List<String> line() {
-        return List.of(currency, PlainName.of(Objects.toString(budgetLine, "")));
+        return List.of(currency, NameNormaliser.of(Objects.toString(budgetLine, "")));
     }
 
     Sum sum() {

@@ -8,7 +8,7 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.NotFound;
-import org.hito.platform.past.Past;
+import org.hito.platform.past.AsOfReader;
 import org.springframework.stereotype.Component;
 
 /** Reads anchor firms. Trade between firms is visible only to the initiative's team and auditors. */
@@ -20,13 +20,13 @@ public class AnchorFirms implements SubjectLoader<AnchorFirm> {
     private final AnchorTable table;
     private final Initiatives initiatives;
     private final InitiativeAccess access;
-    private final Past past;
+    private final AsOfReader asOfReader;
 
-    AnchorFirms(AnchorTable table, Initiatives initiatives, InitiativeAccess access, Past past) {
+    AnchorFirms(AnchorTable table, Initiatives initiatives, InitiativeAccess access, AsOfReader asOfReader) {
         this.table = table;
         this.initiatives = initiatives;
         this.access = access;
-        this.past = past;
+        this.asOfReader = asOfReader;
     }
 
     /** Returns the anchor firms that currently have linked firms, sorted by name. */
@@ -49,7 +49,7 @@ public class AnchorFirms implements SubjectLoader<AnchorFirm> {
 
     /** Returns all versions, newest first. Users without access get "not found". */
     public List<AnchorFirm> versions(UUID id) {
-        return past.there("business_anchor", id, () -> known(id));
+        return asOfReader.readExisting("business_anchor", id, () -> known(id));
     }
 
     private List<AnchorFirm> known(UUID id) {

@@ -4,7 +4,7 @@ import java.sql.Timestamp;
 import java.util.List;
 import java.util.UUID;
 import org.hito.platform.Rows;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -79,7 +79,7 @@ class AnchorTable {
                     .param(Timestamp.from(it.at()))
                     .update();
         } catch (DuplicateKeyException sameVersion) {
-            throw StateMoved.slip("problem.anchor-changed");
+            throw StateConflict.harmless("problem.anchor-changed");
         }
         for (int i = 0; i < it.pulls().size(); i++) {
             AnchorFirm.LinkedFirm linkedFirm = it.pulls().get(i);

@@ -22,7 +22,7 @@ import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.Organisations;
 import org.hito.organisation.register.RegisteredParticipant;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.FormInput;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +42,7 @@ class AnchorVersions {
     private final Participation participation;
     private final Organisations organisations;
     private final AuditLog auditLog;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final Clock clock;
 
     AnchorVersions(
@@ -52,7 +52,7 @@ class AnchorVersions {
             Participation participation,
             Organisations organisations,
             AuditLog auditLog,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             Clock clock) {
         this.table = table;
         this.anchors = anchors;
@@ -60,7 +60,7 @@ class AnchorVersions {
         this.participation = participation;
         this.organisations = organisations;
         this.auditLog = auditLog;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.clock = clock;
     }
 
@@ -84,7 +84,7 @@ class AnchorVersions {
                 Objects.requireNonNullElse(form.pulls(), List.<NameAnchorForm.Row>of()).stream()
                         .map(it -> new AnchorFirm.LinkedFirm(firm(it.firm()), it.kind(), it.what(), it.yearly()))
                         .toList(),
-                currentActor.person(),
+                currentUser.person(),
                 clock.instant());
         table.add(now);
         register.contributors(now.initiative(), List.of(anchor(now.firm().name())));

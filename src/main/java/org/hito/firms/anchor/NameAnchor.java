@@ -13,7 +13,7 @@ import org.hito.initiative.TeamAccess;
 import org.hito.organisation.enrolment.Participation;
 import org.hito.organisation.register.RegisteredParticipant;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
@@ -63,7 +63,7 @@ public class NameAnchor implements FormCommand<Initiative, AnchorFirm> {
                 .sorted(Comparator.comparing(it -> !it.actor().anchor()))
                 .toList();
         if (firms.size() < 2 || free.isEmpty()) {
-            throw new StateMoved("problem.no-firm-to-anchor");
+            throw new StateConflict("problem.no-firm-to-anchor");
         }
         UUID first = free.get(0).organisation();
         List<RegisteredParticipant> pulled = firms.stream()

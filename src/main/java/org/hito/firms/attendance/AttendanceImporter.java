@@ -11,7 +11,7 @@ import org.hito.firms.event.FirmEventStatus;
 import org.hito.firms.event.FirmEvents;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.ImportSchema;
 import org.hito.spreadsheet.upload.ImportProgress;
@@ -59,7 +59,7 @@ public class AttendanceImporter implements Importer, SubjectLoader<Upload> {
         return team.permission(event.initiative())
                 .unless(
                         event.status() == FirmEventStatus.CALLED_OFF,
-                        () -> new StateMoved("problem.encounter-called-off"))
+                        () -> new StateConflict("problem.encounter-called-off"))
                 .and(firmEvents.begun(event));
     }
 

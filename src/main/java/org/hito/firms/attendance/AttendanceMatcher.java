@@ -22,7 +22,7 @@ import org.hito.organisation.register.OrganisationBatches;
 import org.hito.organisation.sheet.Column;
 import org.hito.organisation.sheet.OrganisationColumns;
 import org.hito.organisation.sheet.TaxIdCells;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 import org.hito.platform.TaxId;
 import org.hito.spreadsheet.mapping.MappedSheet;
 import org.hito.spreadsheet.mapping.Message;
@@ -87,7 +87,7 @@ public class AttendanceMatcher {
                 .map(TaxId::digits)
                 .toList()));
         Map<String, Organisation> byName = register.matching(
-                rows.stream().map(it -> PlainName.of(it.name())).distinct().toList());
+                rows.stream().map(it -> NameNormaliser.of(it.name())).distinct().toList());
         Map<String, Organisation> added = new HashMap<>();
         Map<UUID, Guest> guests = firmEvents.guests(event.id()).stream()
                 .collect(Collectors.toMap(it -> it.firm().id(), it -> it));
@@ -95,9 +95,9 @@ public class AttendanceMatcher {
         Map<UUID, Match> matches = new LinkedHashMap<>();
         for (Row row : rows) {
             TaxId taxId = row.taxId();
-            String bareName = PlainName.withoutLegalForm(row.name()).replace(" ", "");
+            String bareName = NameNormaliser.withoutLegalForm(row.name()).replace(" ", "");
             Organisation numbered = taxId == null ? null : byTaxId.get(taxId.digits());
-            Organisation named = byName.getOrDefault(PlainName.of(row.name()), added.get(bareName));
+            Organisation named = byName.getOrDefault(NameNormaliser.of(row.name()), added.get(bareName));
             Organisation firm = numbered == null ? named : numbered;
             if (numbered == null && named != null && taxId != null && named.taxId() != null) {
                 problems.add(problem(row.line(), "attendance.problem.other-tax-id", row.name()));
@@ -138,7 +138,7 @@ public class AttendanceMatcher {
             String name = cell.blank() || NoValue.is(cell) || CellError.is(cell.text()) ? "" : cell.text();
             String number = taxIds.of(line);
             Optional<TaxId> taxId =
-                    TaxId.read(number).filter(TaxId.Typed::right).map(TaxId.Typed::taxId);
+                    TaxId.read(number).filter(TaxId.Typed::hasValidCheckDigit).map(TaxId.Typed::taxId);
             Cell attended = sheet.cell(line, AttendanceSchema.ATTENDED);
             Boolean came =
                     attended.blank() ? Boolean.FALSE : YesNo.read(attended).value();

@@ -21,7 +21,7 @@ import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.OrganisationBatches;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.spreadsheet.upload.Upload;
 import org.hito.spreadsheet.upload.UploadStore;
 
@@ -87,7 +87,7 @@ public class ConfirmAttendance implements ButtonCommand<Upload, ConfirmAttendanc
         List<AttendanceMatcher.Match> matches = matcher.match(upload, event, new ArrayList<>());
         List<Organisation> present = firms(matches, EnumSet.complementOf(EnumSet.of(AttendanceChange.NONE)));
         if (present.isEmpty()) {
-            throw StateMoved.slip("attendance.nothing");
+            throw StateConflict.harmless("attendance.nothing");
         }
         UUID batch = batches.open(AttendanceImporter.NAME, event.initiative(), upload.fileName())
                 .id();

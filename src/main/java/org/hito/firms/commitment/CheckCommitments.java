@@ -15,7 +15,7 @@ import org.hito.command.None;
 import org.hito.firms.commitment.CommitmentWithResult.Result;
 import org.hito.initiative.TeamAccess;
 import org.hito.organisation.register.Commitment;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
@@ -46,7 +46,7 @@ public class CheckCommitments implements FormCommand<CommitmentWithResult, None>
     private final CommitmentChecks checks;
     private final TeamAccess team;
     private final AuditLog auditLog;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final JsonMapper json;
     private final Clock clock;
 
@@ -56,7 +56,7 @@ public class CheckCommitments implements FormCommand<CommitmentWithResult, None>
             CommitmentChecks checks,
             TeamAccess team,
             AuditLog auditLog,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             JsonMapper json,
             Clock clock) {
         this.commitments = commitments;
@@ -64,7 +64,7 @@ public class CheckCommitments implements FormCommand<CommitmentWithResult, None>
         this.checks = checks;
         this.team = team;
         this.auditLog = auditLog;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.json = json;
         this.clock = clock;
     }
@@ -166,7 +166,7 @@ public class CheckCommitments implements FormCommand<CommitmentWithResult, None>
                         told.hours(),
                         told.amount(),
                         told.words(),
-                        currentActor.person(),
+                        currentUser.person(),
                         clock.instant()));
         AuditEntry entry = AuditEntry.of(
                         AuditStream.initiative(it.initiative()),

@@ -8,9 +8,9 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.initiative.InitiativeClosed;
-import org.hito.platform.Actor;
+import org.hito.platform.ActingUser;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.workflow.engine.Processes;
 import org.springframework.context.event.EventListener;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -33,7 +33,7 @@ public class CommitmentChecks {
     private final CommitmentTable table;
     private final Processes processes;
     private final CommunityCalendar calendar;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final TransactionTemplate transaction;
     private final Clock clock;
 
@@ -41,13 +41,13 @@ public class CommitmentChecks {
             CommitmentTable table,
             Processes processes,
             CommunityCalendar calendar,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             TransactionTemplate transaction,
             Clock clock) {
         this.table = table;
         this.processes = processes;
         this.calendar = calendar;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.transaction = transaction;
         this.clock = clock;
     }
@@ -60,7 +60,7 @@ public class CommitmentChecks {
                         CommitmentTable.Due::initiative,
                         Collectors.mapping(CommitmentTable.Due::commitment, Collectors.toList())));
         if (!due.isEmpty()) {
-            currentActor.as(Actor.PROCESS, () -> {
+            currentUser.as(ActingUser.PROCESS, () -> {
                 due.forEach((initiative, commitments) -> transaction.executeWithoutResult(status -> {
                     if (!begin(initiative, commitments)) {
                         status.setRollbackOnly();

@@ -15,7 +15,7 @@ import org.hito.organisation.register.ParticipantCommitments;
 import org.hito.organisation.register.ParticipantCommitments.StoredCommitment;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.NotFound;
-import org.hito.platform.past.Past;
+import org.hito.platform.past.AsOfReader;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -34,7 +34,7 @@ public class Commitments implements SubjectLoader<CommitmentWithResult> {
     private final InitiativeAccess access;
     private final TeamAccess team;
     private final CommunityCalendar calendar;
-    private final Past past;
+    private final AsOfReader asOfReader;
 
     Commitments(
             ParticipantCommitments made,
@@ -43,14 +43,14 @@ public class Commitments implements SubjectLoader<CommitmentWithResult> {
             InitiativeAccess access,
             TeamAccess team,
             CommunityCalendar calendar,
-            Past past) {
+            AsOfReader asOfReader) {
         this.made = made;
         this.table = table;
         this.initiatives = initiatives;
         this.access = access;
         this.team = team;
         this.calendar = calendar;
-        this.past = past;
+        this.asOfReader = asOfReader;
     }
 
     /** Sorted by the organisation's name. */
@@ -74,7 +74,7 @@ public class Commitments implements SubjectLoader<CommitmentWithResult> {
 
     /** Users who may not see its initiative get "not found". */
     public CommitmentWithResult get(UUID id) {
-        return past.there("actor_commitment", id, () -> known(id));
+        return asOfReader.readExisting("actor_commitment", id, () -> known(id));
     }
 
     private CommitmentWithResult known(UUID id) {

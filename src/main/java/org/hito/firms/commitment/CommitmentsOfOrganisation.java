@@ -11,7 +11,7 @@ import org.hito.initiative.Initiatives;
 import org.hito.organisation.register.OrganisationProfileSource;
 import org.hito.organisation.register.Organisation;
 import org.hito.platform.web.Amounts;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -26,19 +26,19 @@ class CommitmentsOfOrganisation implements OrganisationProfileSource {
     private final Commitments commitments;
     private final Initiatives initiatives;
     private final Amounts amounts;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
     private final MessageSource messages;
 
     CommitmentsOfOrganisation(
             Commitments commitments,
             Initiatives initiatives,
             Amounts amounts,
-            Moments moments,
+            DateFormatter dateFormatter,
             MessageSource messages) {
         this.commitments = commitments;
         this.initiatives = initiatives;
         this.amounts = amounts;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
         this.messages = messages;
     }
 
@@ -91,7 +91,7 @@ class CommitmentsOfOrganisation implements OrganisationProfileSource {
                 text("CommitmentKind." + it.commitment().kind()),
                 it.commitment().until() == null
                         ? ""
-                        : text("commitment.until", moments.day(it.commitment().until())));
+                        : text("commitment.until", dateFormatter.day(it.commitment().until())));
         Result result = it.result();
         Stream<String> became = result == null
                 ? Stream.empty()

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.command.CommandRoute;
 import org.hito.firms.event.FirmEvent;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
@@ -27,14 +27,14 @@ public class AgreeContact implements FormCommand<FirmEvent, AgreedContact> {
     private final DealParties firms;
     private final DealTable table;
     private final DealAuditWriter auditLog;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final Clock clock;
 
-    AgreeContact(DealParties firms, DealTable table, DealAuditWriter auditLog, CurrentActor currentActor, Clock clock) {
+    AgreeContact(DealParties firms, DealTable table, DealAuditWriter auditLog, CurrentUser currentUser, Clock clock) {
         this.firms = firms;
         this.table = table;
         this.auditLog = auditLog;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.clock = clock;
     }
 
@@ -58,7 +58,7 @@ public class AgreeContact implements FormCommand<FirmEvent, AgreedContact> {
                 firms.party(firmEvent.initiative(), form.other()),
                 form.agreed().strip(),
                 clock.instant());
-        table.add(firmEvent.id(), made, currentActor.person());
+        table.add(firmEvent.id(), made, currentUser.person());
         auditLog.agreed(firmEvent, made);
         return made;
     }

@@ -13,7 +13,7 @@ import org.hito.initiative.TeamAccess;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.Organisations;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.springframework.stereotype.Component;
 
 /** Provides the firms for which results can be recorded at a firm event, and resolves the other party's name. */
@@ -35,9 +35,9 @@ class DealParties {
     /** The permission to record results: the event must have begun and must not be called off. */
     Permission permission(FirmEvent it) {
         return team.permission(it.initiative())
-                .unless(it.status() == FirmEventStatus.CALLED_OFF, () -> new StateMoved("problem.encounter-called-off"))
+                .unless(it.status() == FirmEventStatus.CALLED_OFF, () -> new StateConflict("problem.encounter-called-off"))
                 .and(firmEvents.begun(it))
-                .unless(firmEvents.guests(it.id()).isEmpty(), () -> new StateMoved("problem.nobody-there"));
+                .unless(firmEvents.guests(it.id()).isEmpty(), () -> new StateConflict("problem.nobody-there"));
     }
 
     /** Lists the guests, those who attended first. */

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.hito.firms.need.Contentment;
 import org.hito.organisation.register.SurvivingOrganisationSql;
-import org.hito.platform.ReadOnce;
+import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -49,7 +49,7 @@ class DealTable {
 
     /** Newest first, like the following queries. */
     List<Deal> of(UUID encounter) {
-        return ReadOnce.read(new Of(encounter), () -> jdbc.sql(DEALS + " WHERE d.encounter = ?" + NEWEST)
+        return RequestCache.read(new Of(encounter), () -> jdbc.sql(DEALS + " WHERE d.encounter = ?" + NEWEST)
                 .param(encounter)
                 .query(DEAL)
                 .list());
@@ -203,7 +203,7 @@ class DealTable {
     }
 
     private @Nullable UUID firmEvent(String sql, UUID id) {
-        return ReadOnce.read(
+        return RequestCache.read(
                         new FirmEventOf(sql, id),
                         () -> jdbc.sql(sql).param(id).query(UUID.class).optional())
                 .orElse(null);

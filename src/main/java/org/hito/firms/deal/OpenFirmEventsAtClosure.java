@@ -8,7 +8,7 @@ import org.hito.firms.event.GuestAnswer;
 import org.hito.firms.question.FirmQuestionSender;
 import org.hito.firms.question.FirmQuestionKind;
 import org.hito.initiative.OpenItemsAtClosure;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;
@@ -21,13 +21,13 @@ class OpenFirmEventsAtClosure implements OpenItemsAtClosure {
 
     private final FirmEvents firmEvents;
     private final FirmQuestionSender ask;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
     private final MessageSource messages;
 
-    OpenFirmEventsAtClosure(FirmEvents firmEvents, FirmQuestionSender ask, Moments moments, MessageSource messages) {
+    OpenFirmEventsAtClosure(FirmEvents firmEvents, FirmQuestionSender ask, DateFormatter dateFormatter, MessageSource messages) {
         this.firmEvents = firmEvents;
         this.ask = ask;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
         this.messages = messages;
     }
 
@@ -44,7 +44,7 @@ class OpenFirmEventsAtClosure implements OpenItemsAtClosure {
      * them.
      */
     private String open(FirmEvent it) {
-        String open = text("encounter.open", it.name(), moments.day(it.firstDay()));
+        String open = text("encounter.open", it.name(), dateFormatter.day(it.firstDay()));
         List<String> toCall = firmEvents.guests(it.id()).stream()
                 .filter(guest -> guest.answer() == GuestAnswer.YES && !ask.reachableByMail(guest.firm(), FirmQuestionKind.INVITATION))
                 .map(guest -> guest.firm().name())

@@ -6,7 +6,7 @@ import java.util.UUID;
 import org.hito.command.CommandRoute;
 import org.hito.firms.event.FirmEvent;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
@@ -30,7 +30,7 @@ public class RecordDeal implements FormCommand<FirmEvent, FirmEventDeal> {
     private final DealParties firms;
     private final DealTable table;
     private final DealAuditWriter auditLog;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final CommunityCalendar calendar;
     private final JsonMapper json;
     private final Clock clock;
@@ -39,14 +39,14 @@ public class RecordDeal implements FormCommand<FirmEvent, FirmEventDeal> {
             DealParties firms,
             DealTable table,
             DealAuditWriter auditLog,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             CommunityCalendar calendar,
             JsonMapper json,
             Clock clock) {
         this.firms = firms;
         this.table = table;
         this.auditLog = auditLog;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.calendar = calendar;
         this.json = json;
         this.clock = clock;
@@ -82,7 +82,7 @@ public class RecordDeal implements FormCommand<FirmEvent, FirmEventDeal> {
                 form.day(),
                 false,
                 clock.instant());
-        table.add(made, null, currentActor.person());
+        table.add(made, null, currentUser.person());
         auditLog.sold(firmEvent, made);
         return FirmEventDeal.of(made);
     }

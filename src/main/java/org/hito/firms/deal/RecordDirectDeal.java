@@ -8,7 +8,7 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.TeamAccess;
 import org.hito.organisation.enrolment.Participation;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
@@ -34,7 +34,7 @@ public class RecordDirectDeal implements FormCommand<Initiative, Deal> {
     private final DealAuditWriter auditLog;
     private final TeamAccess team;
     private final Participation participation;
-    private final CurrentActor actor;
+    private final CurrentUser currentUser;
     private final CommunityCalendar calendar;
     private final Clock clock;
 
@@ -44,7 +44,7 @@ public class RecordDirectDeal implements FormCommand<Initiative, Deal> {
             DealAuditWriter auditLog,
             TeamAccess team,
             Participation participation,
-            CurrentActor actor,
+            CurrentUser currentUser,
             CommunityCalendar calendar,
             Clock clock) {
         this.firms = firms;
@@ -52,7 +52,7 @@ public class RecordDirectDeal implements FormCommand<Initiative, Deal> {
         this.auditLog = auditLog;
         this.team = team;
         this.participation = participation;
-        this.actor = actor;
+        this.currentUser = currentUser;
         this.calendar = calendar;
         this.clock = clock;
     }
@@ -76,7 +76,7 @@ public class RecordDirectDeal implements FormCommand<Initiative, Deal> {
         DirectDealForm form = input.validate(DirectDealForm.class);
         input.reject(form.errors(initiative.id(), firms));
         Deal deal = form.toDeal(UUID.randomUUID(), initiative.id(), clock.instant(), firms);
-        table.add(deal, null, actor.person());
+        table.add(deal, null, currentUser.person());
         auditLog.direct(DealAuditWriter.DIRECT_RECORDED, deal, null);
         return deal;
     }

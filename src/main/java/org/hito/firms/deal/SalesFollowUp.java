@@ -20,9 +20,9 @@ import org.hito.firms.question.FirmQuestionType;
 import org.hito.firms.question.FirmQuestion;
 import org.hito.firms.question.FirmReply;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.web.Amounts;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.hito.workflow.task.FormPrefill;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -41,10 +41,10 @@ public class SalesFollowUp implements FirmQuestionType {
     private final FollowUpSchedule followUpSchedule;
     private final FirmQuestionSender ask;
     private final DealAuditWriter auditLog;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final CommunityCalendar calendar;
     private final Amounts amounts;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
     private final MessageSource messages;
     private final Clock clock;
 
@@ -54,10 +54,10 @@ public class SalesFollowUp implements FirmQuestionType {
             FollowUpSchedule followUpSchedule,
             FirmQuestionSender ask,
             DealAuditWriter auditLog,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             CommunityCalendar calendar,
             Amounts amounts,
-            Moments moments,
+            DateFormatter dateFormatter,
             MessageSource messages,
             Clock clock) {
         this.table = table;
@@ -65,10 +65,10 @@ public class SalesFollowUp implements FirmQuestionType {
         this.followUpSchedule = followUpSchedule;
         this.ask = ask;
         this.auditLog = auditLog;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.calendar = calendar;
         this.amounts = amounts;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
         this.messages = messages;
         this.clock = clock;
     }
@@ -120,7 +120,7 @@ public class SalesFollowUp implements FirmQuestionType {
                     calendar.today(),
                     true,
                     now);
-            table.add(made, question.id(), currentActor.get().person());
+            table.add(made, question.id(), currentUser.get().person());
             auditLog.sold(firmEvent, made);
         }
     }
@@ -161,7 +161,7 @@ public class SalesFollowUp implements FirmQuestionType {
         LocalDate day = it.firstDay();
         ContextLine met = new ContextLine(
                 text("EncounterKind." + it.kind()),
-                it.name() + ", " + moments.day(day) + ", " + it.place(),
+                it.name() + ", " + dateFormatter.day(day) + ", " + it.place(),
                 "/encounters/" + it.id());
         String known = table.of(it.id()).stream()
                 .filter(deal -> deal.seller().id().equals(question.firm().id()))
@@ -172,7 +172,7 @@ public class SalesFollowUp implements FirmQuestionType {
 
     private String line(Deal it) {
         String buyer = it.buyer() == null ? "" : " · " + it.buyer().name();
-        return moments.day(it.day()) + ": " + amounts.of(it.amount(), it.currency()) + buyer;
+        return dateFormatter.day(it.day()) + ": " + amounts.of(it.amount(), it.currency()) + buyer;
     }
 
     @Override

@@ -9,11 +9,11 @@ import java.util.UUID;
 import org.hito.audit.AuditLog;
 import org.hito.initiative.InitiativeLocks;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Cursor;
 import org.hito.platform.PageOf;
 import org.hito.platform.Rows;
-import org.hito.platform.SearchWords;
+import org.hito.platform.SearchPatterns;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -42,7 +42,7 @@ class ListingTable {
 
     private final JdbcClient jdbc;
     private final InitiativeLocks locks;
-    private final CurrentActor actor;
+    private final CurrentUser currentUser;
     private final CommunityCalendar calendar;
     private final Clock clock;
     private final AuditLog auditLog;
@@ -50,13 +50,13 @@ class ListingTable {
     ListingTable(
             JdbcClient jdbc,
             InitiativeLocks locks,
-            CurrentActor actor,
+            CurrentUser currentUser,
             CommunityCalendar calendar,
             Clock clock,
             AuditLog auditLog) {
         this.jdbc = jdbc;
         this.locks = locks;
-        this.actor = actor;
+        this.currentUser = currentUser;
         this.calendar = calendar;
         this.clock = clock;
         this.auditLog = auditLog;
@@ -73,7 +73,7 @@ class ListingTable {
                         ORDER BY searchable_text(o.name), it.id LIMIT :rows
                         """)
                 .param("initiative", initiative)
-                .param("terms", SearchWords.all(terms))
+                .param("terms", SearchPatterns.all(terms))
                 .param("id", cursor == null ? null : cursor.id(0))
                 .param("name", cursor == null ? null : cursor.part(1))
                 .param("rows", limit + 1)
@@ -119,14 +119,14 @@ class ListingTable {
                 .param(Objects.requireNonNullElse(form.agreement(), Listing.ListingAgreement.OWN_ACCOUNT)
                         .name())
                 .param(Objects.requireNonNullElse(form.agreedOn(), calendar.today()))
-                .params(actor.person(), Timestamp.from(clock.instant()))
+                .params(currentUser.person(), Timestamp.from(clock.instant()))
                 .update();
         return log(ListingRecords.PUBLISHED, id);
     }
 
     Listing withdraw(Listing listing) {
         jdbc.sql("UPDATE business_listing SET withdrawn = true, person = ?, at = ? WHERE id = ?")
-                .params(actor.person(), Timestamp.from(clock.instant()), listing.id())
+                .params(currentUser.person(), Timestamp.from(clock.instant()), listing.id())
                 .update();
         return log(ListingRecords.WITHDRAWN, listing.id());
     }

@@ -4,7 +4,7 @@ import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.Irreversible;
 import org.hito.initiative.Team;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 
@@ -19,19 +19,19 @@ public class WithdrawListing implements ButtonCommand<Listing, Listing> {
 
     private final ListingTable table;
     private final Team team;
-    private final CurrentActor actor;
+    private final CurrentUser currentUser;
 
-    WithdrawListing(ListingTable table, Team team, CurrentActor actor) {
+    WithdrawListing(ListingTable table, Team team, CurrentUser currentUser) {
         this.table = table;
         this.team = team;
-        this.actor = actor;
+        this.currentUser = currentUser;
     }
 
     @Override
     public Permission permission(Listing listing) {
         return Permission.granted()
                 .unless(
-                        !team.has(listing.initiative(), actor.person()),
+                        !team.has(listing.initiative(), currentUser.person()),
                         () -> new NotAllowed("problem.team-members-only"));
     }
 

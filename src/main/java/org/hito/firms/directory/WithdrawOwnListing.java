@@ -7,7 +7,7 @@ import org.hito.command.Irreversible;
 import org.hito.firms.directory.OwnDirectory.Participant;
 import org.hito.identity.OpenToFirms;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 
 /** A firm's own account withdraws its listing, also while the initiative is on hold. */
 @OpenToFirms
@@ -27,7 +27,7 @@ public class WithdrawOwnListing implements ButtonCommand<Participant, Listing> {
 
     @Override
     public Permission permission(Participant own) {
-        return Permission.granted().unless(!own.isListed(), () -> new StateMoved(Listings.NOT_FOUND));
+        return Permission.granted().unless(!own.isListed(), () -> new StateConflict(Listings.NOT_FOUND));
     }
 
     @Override

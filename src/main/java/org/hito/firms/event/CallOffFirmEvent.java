@@ -8,8 +8,8 @@ import org.hito.command.None;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
-import org.hito.platform.web.Moments;
+import org.hito.platform.StateConflict;
+import org.hito.platform.web.DateFormatter;
 import org.hito.workflow.engine.Processes;
 import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
@@ -29,32 +29,32 @@ public class CallOffFirmEvent implements FormCommand<FirmEvent, None> {
     private final Processes processes;
     private final TeamAccess team;
     private final CommunityCalendar calendar;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
 
     CallOffFirmEvent(
             ConcludeFirmEvent conclude,
             Processes processes,
             TeamAccess team,
             CommunityCalendar calendar,
-            Moments moments) {
+            DateFormatter dateFormatter) {
         this.conclude = conclude;
         this.processes = processes;
         this.team = team;
         this.calendar = calendar;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
     }
 
     /** Still permitted on the first day, as long as nothing shows that it took place. */
     @Override
     public Permission permission(FirmEvent it) {
         return team.permission(it.initiative())
-                .unless(!it.open(), () -> new StateMoved("problem.encounter-over"))
+                .unless(!it.open(), () -> new StateConflict("problem.encounter-over"))
                 .unless(
                         calendar.past(it.firstDay()),
-                        () -> new StateMoved("problem.encounter-began", moments.day(it.firstDay())))
+                        () -> new StateConflict("problem.encounter-began", dateFormatter.day(it.firstDay())))
                 .unless(
                         Optional.of(conclude.proof(it.id())).filter(proof -> !proof.isEmpty()),
-                        proof -> new StateMoved("problem.encounter-held", proof));
+                        proof -> new StateConflict("problem.encounter-held", proof));
     }
 
     @Override

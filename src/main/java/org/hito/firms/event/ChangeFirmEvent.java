@@ -14,7 +14,7 @@ import org.hito.form.FieldError;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
@@ -78,7 +78,7 @@ public class ChangeFirmEvent implements FormCommand<FirmEvent, FirmEvent>, Edit<
     /** Permitted until the event is concluded. */
     @Override
     public Permission permission(FirmEvent it) {
-        return team.permission(it.initiative()).unless(!it.open(), () -> new StateMoved("problem.encounter-over"));
+        return team.permission(it.initiative()).unless(!it.open(), () -> new StateConflict("problem.encounter-over"));
     }
 
     @Override

@@ -21,7 +21,7 @@ import org.hito.organisation.register.Organisations;
 import org.hito.platform.Ids;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.SimpleTypeConverter;
 
@@ -89,7 +89,7 @@ public class CheckInGuests implements InputCommand<FirmEvent, CheckInRequest, Ch
         return Permission.granted()
                 .unless(
                         it.status() == FirmEventStatus.CALLED_OFF,
-                        () -> new StateMoved("problem.encounter-called-off"));
+                        () -> new StateConflict("problem.encounter-called-off"));
     }
 
     /** A browser without JavaScript sends one mark at a time. */

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.firms.need.Need;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 import org.hito.workflow.task.FormEntries;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
@@ -40,9 +40,9 @@ class ClusterMapLinks {
     }
 
     private static List<UUID> named(String component, Collection<Need.Firm> firms) {
-        String name = " " + PlainName.of(component) + " ";
+        String name = " " + NameNormaliser.of(component) + " ";
         return firms.stream()
-                .filter(it -> name.contains(" " + PlainName.withoutLegalForm(it.name()) + " "))
+                .filter(it -> name.contains(" " + NameNormaliser.withoutLegalForm(it.name()) + " "))
                 .map(Need.Firm::id)
                 .toList();
     }

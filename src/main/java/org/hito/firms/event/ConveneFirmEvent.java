@@ -16,7 +16,7 @@ import org.hito.form.FormOption;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
 import org.hito.workflow.engine.Processes;
 import org.hito.workflow.task.Answers;
@@ -45,7 +45,7 @@ public class ConveneFirmEvent implements FormCommand<Initiative, FirmEvent> {
     private final TeamAccess team;
     private final Processes processes;
     private final FirmEventAuditWriter auditLog;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final CommunityCalendar calendar;
     private final Clock clock;
 
@@ -56,7 +56,7 @@ public class ConveneFirmEvent implements FormCommand<Initiative, FirmEvent> {
             TeamAccess team,
             Processes processes,
             FirmEventAuditWriter auditLog,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             CommunityCalendar calendar,
             Clock clock) {
         this.table = table;
@@ -65,7 +65,7 @@ public class ConveneFirmEvent implements FormCommand<Initiative, FirmEvent> {
         this.team = team;
         this.processes = processes;
         this.auditLog = auditLog;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.calendar = calendar;
         this.clock = clock;
     }
@@ -98,7 +98,7 @@ public class ConveneFirmEvent implements FormCommand<Initiative, FirmEvent> {
                 FirmEventStatus.CALLED,
                 null,
                 0,
-                currentActor.person(),
+                currentUser.person(),
                 clock.instant());
         table.add(made);
         guests.invite(made.id(), invited(initiative, form));

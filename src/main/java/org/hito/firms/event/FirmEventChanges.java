@@ -9,9 +9,9 @@ import java.util.Objects;
 import java.util.UUID;
 import org.hito.firms.event.FirmEventChange.About;
 import org.hito.firms.event.FirmEventChange.ChangedAnswer;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Rows;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -26,14 +26,14 @@ public class FirmEventChanges {
 
     private final JdbcClient jdbc;
     private final FirmEventAuditWriter auditLog;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final JsonMapper json;
     private final Clock clock;
 
-    FirmEventChanges(JdbcClient jdbc, FirmEventAuditWriter auditLog, CurrentActor currentActor, JsonMapper json, Clock clock) {
+    FirmEventChanges(JdbcClient jdbc, FirmEventAuditWriter auditLog, CurrentUser currentUser, JsonMapper json, Clock clock) {
         this.jdbc = jdbc;
         this.auditLog = auditLog;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.json = json;
         this.clock = clock;
     }
@@ -70,7 +70,7 @@ public class FirmEventChanges {
             }
         });
         if (answers.isEmpty()) {
-            throw StateMoved.slip("problem.encounter-as-it-was");
+            throw StateConflict.harmless("problem.encounter-as-it-was");
         }
         FirmEventChange made = new FirmEventChange(
                 UUID.randomUUID(),
@@ -80,7 +80,7 @@ public class FirmEventChanges {
                 after == null,
                 answers,
                 grounds.strip(),
-                currentActor.person(),
+                currentUser.person(),
                 clock.instant());
         jdbc.sql(
                         """

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.hito.firms.question.QuestionRetraction;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.register.StoredRow;
 import org.hito.workflow.engine.Processes;
 import org.springframework.stereotype.Component;
@@ -32,14 +32,14 @@ class FirmEventCorrections {
                 .anyMatch(it ->
                         columns.has(it) && !lines(columns.path(it).asString("")).equals(lines(row.text(it))));
         if (changed && table.lock(row.id()).open()) {
-            throw StateMoved.slip("problem.encounter-announced");
+            throw StateConflict.harmless("problem.encounter-announced");
         }
     }
 
     /** Ends the process, its tasks and the questions to firms. */
     void end(StoredRow row) {
         if (guests.expectsGuests(table.lock(row.id()))) {
-            throw StateMoved.slip("problem.encounter-expected");
+            throw StateConflict.harmless("problem.encounter-expected");
         }
         processes.tell(FirmEventModel.ENDED, FirmEventModel.ID, row.id().toString(), Map.of());
         questions.ofFirmEvent(row.id());

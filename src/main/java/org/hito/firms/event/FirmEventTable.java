@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.hito.platform.ReadOnce;
+import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -50,7 +50,7 @@ class FirmEventTable {
     }
 
     Optional<FirmEvent> find(UUID id) {
-        return ReadOnce.read(new Known(id), () -> jdbc.sql("SELECT * FROM encounter WHERE id = ?")
+        return RequestCache.read(new Known(id), () -> jdbc.sql("SELECT * FROM encounter WHERE id = ?")
                 .param(id)
                 .query(ROW)
                 .optional());
@@ -60,7 +60,7 @@ class FirmEventTable {
 
     /** Returns the names by id. */
     Map<UUID, String> names(Collection<UUID> ids) {
-        return ReadOnce.read(new NamesOf(Set.copyOf(ids)), () -> jdbc
+        return RequestCache.read(new NamesOf(Set.copyOf(ids)), () -> jdbc
                 .sql("SELECT id, name FROM encounter WHERE id = ANY (?)")
                 .param(ids.toArray(UUID[]::new))
                 .query((row, n) -> Map.entry(row.getObject(1, UUID.class), row.getString(2)))

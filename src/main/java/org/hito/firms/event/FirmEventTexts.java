@@ -3,7 +3,7 @@ package org.hito.firms.event;
 import java.time.LocalDate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
@@ -13,19 +13,19 @@ import org.springframework.stereotype.Component;
 class FirmEventTexts {
     private static final Pattern ENDED = Pattern.compile("[.!?…:]$");
 
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
     private final MessageSource messages;
 
-    FirmEventTexts(Moments moments, MessageSource messages) {
-        this.moments = moments;
+    FirmEventTexts(DateFormatter dateFormatter, MessageSource messages) {
+        this.dateFormatter = dateFormatter;
         this.messages = messages;
     }
 
     String days(FirmEvent it) {
         LocalDate last = it.lastDay();
         return it.firstDay().equals(last)
-                ? moments.day(last)
-                : text("encounter.days", moments.day(it.firstDay()), moments.day(last));
+                ? dateFormatter.day(last)
+                : text("encounter.days", dateFormatter.day(it.firstDay()), dateFormatter.day(last));
     }
 
     String text(String key, Object... args) {
@@ -41,8 +41,8 @@ class FirmEventTexts {
     }
 
     private String describeAnswer(FirmEventChange.ChangedAnswer answer) {
-        String now = answer.after() == null ? "–" : moments.said(answer.after());
-        return answer.before() == null ? now : text("encounter.changed-from", now, moments.said(answer.before()));
+        String now = answer.after() == null ? "–" : dateFormatter.formatIfDate(answer.after());
+        return answer.before() == null ? now : text("encounter.changed-from", now, dateFormatter.formatIfDate(answer.before()));
     }
 
     /** Adds a full stop to typed text that lacks one, so that another sentence can follow. */

@@ -11,12 +11,12 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
-import org.hito.platform.past.Past;
-import org.hito.platform.web.Moments;
+import org.hito.platform.StateConflict;
+import org.hito.platform.past.AsOfReader;
+import org.hito.platform.web.DateFormatter;
 import org.springframework.stereotype.Component;
 
 /** Reads firm events. Dealings between firms are visible only to the initiative's team and auditors. */
@@ -28,10 +28,10 @@ public class FirmEvents implements SubjectLoader<FirmEvent> {
     private final MeetingTable meetings;
     private final Initiatives initiatives;
     private final InitiativeAccess access;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final CommunityCalendar calendar;
-    private final Moments moments;
-    private final Past past;
+    private final DateFormatter dateFormatter;
+    private final AsOfReader asOfReader;
 
     FirmEvents(
             FirmEventTable table,
@@ -39,19 +39,19 @@ public class FirmEvents implements SubjectLoader<FirmEvent> {
             MeetingTable meetings,
             Initiatives initiatives,
             InitiativeAccess access,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             CommunityCalendar calendar,
-            Moments moments,
-            Past past) {
+            DateFormatter dateFormatter,
+            AsOfReader asOfReader) {
         this.table = table;
         this.guests = guests;
         this.meetings = meetings;
         this.initiatives = initiatives;
         this.access = access;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.calendar = calendar;
-        this.moments = moments;
-        this.past = past;
+        this.dateFormatter = dateFormatter;
+        this.asOfReader = asOfReader;
     }
 
     /** Sorted by start date, latest first. */
@@ -62,12 +62,12 @@ public class FirmEvents implements SubjectLoader<FirmEvent> {
 
     /** Returns the events in a date range that the current user organises as a team member. */
     public List<FirmEvent> organised(LocalDate from, LocalDate to) {
-        return table.organised(currentActor.person(), from, to);
+        return table.organised(currentUser.person(), from, to);
     }
 
     /** Users without access get "not found". */
     public FirmEvent get(UUID id) {
-        return past.there("encounter", "id", id, () -> table.find(id)
+        return asOfReader.readExisting("encounter", "id", id, () -> table.find(id)
                 .filter(it -> sees(it.initiative()))
                 .orElseThrow(FirmEvents::notFound));
     }
@@ -77,7 +77,7 @@ public class FirmEvents implements SubjectLoader<FirmEvent> {
         return Permission.granted()
                 .unless(
                         calendar.ahead(it.firstDay()),
-                        () -> new StateMoved("problem.encounter-ahead", moments.day(it.firstDay())));
+                        () -> new StateConflict("problem.encounter-ahead", dateFormatter.day(it.firstDay())));
     }
 
     /** Returns the display status, a {@code status.*} key. An open event may be under way, or over but not yet concluded. */

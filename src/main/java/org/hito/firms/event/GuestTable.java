@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.organisation.register.SurvivingOrganisationSql;
-import org.hito.platform.ReadOnce;
+import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -42,7 +42,7 @@ class GuestTable {
 
     /** Sorted by name. */
     List<Guest> of(UUID encounter) {
-        return ReadOnce.read(
+        return RequestCache.read(
                 new Of(encounter),
                 () -> jdbc.sql(SELECT + " WHERE g.encounter = ?" + ORDER).param(encounter).query(ROW).list().stream()
                         .sorted(Comparator.comparing(

@@ -11,7 +11,7 @@ import org.hito.form.FormOption;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.PageOf;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
@@ -60,8 +60,8 @@ public class InviteFirms implements FormCommand<FirmEvent, PageOf<Guest>> {
     @Override
     public Permission permission(FirmEvent it) {
         return change.permission(it)
-                .unless(calendar.past(it.lastDay()), () -> new StateMoved("problem.encounter-day-past"))
-                .unless(others(it).isEmpty(), () -> StateMoved.slip("problem.all-invited"));
+                .unless(calendar.past(it.lastDay()), () -> new StateConflict("problem.encounter-day-past"))
+                .unless(others(it).isEmpty(), () -> StateConflict.harmless("problem.all-invited"));
     }
 
     private List<FormOption> others(FirmEvent it) {

@@ -12,7 +12,7 @@ import org.hito.form.FormOption;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.PageOf;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
@@ -65,7 +65,7 @@ public class PlanMeetings implements FormCommand<FirmEvent, PageOf<Meeting>>, Ed
     /** Permitted until the event is concluded. */
     @Override
     public Permission permission(FirmEvent it) {
-        return team.permission(it.initiative()).unless(!it.open(), () -> new StateMoved("problem.encounter-over"));
+        return team.permission(it.initiative()).unless(!it.open(), () -> new StateConflict("problem.encounter-over"));
     }
 
     @Override

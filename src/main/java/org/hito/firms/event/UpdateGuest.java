@@ -12,7 +12,7 @@ import org.hito.form.FormOption;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.PageOf;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
@@ -67,8 +67,8 @@ public class UpdateGuest implements FormCommand<FirmEvent, PageOf<Guest>> {
     @Override
     public Permission permission(FirmEvent it) {
         return change.permission(it)
-                .unless(calendar.past(it.lastDay()), () -> new StateMoved("problem.encounter-day-past"))
-                .unless(awaited(it).isEmpty(), () -> new StateMoved("problem.nobody-awaited"));
+                .unless(calendar.past(it.lastDay()), () -> new StateConflict("problem.encounter-day-past"))
+                .unless(awaited(it).isEmpty(), () -> new StateConflict("problem.nobody-awaited"));
     }
 
     private List<FormOption> awaited(FirmEvent it) {

@@ -14,7 +14,7 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.organisation.enrolment.Enrolment;
 import org.hito.organisation.enrolment.Enrolments;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
@@ -34,7 +34,7 @@ public class LeavingFirms {
     private final List<EngagementSignalSource> events;
     private final InitiativeAccess access;
     private final CommunityCalendar calendar;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
     private final MessageSource messages;
 
     LeavingFirms(
@@ -42,13 +42,13 @@ public class LeavingFirms {
             List<EngagementSignalSource> events,
             InitiativeAccess access,
             CommunityCalendar calendar,
-            Moments moments,
+            DateFormatter dateFormatter,
             MessageSource messages) {
         this.enrolments = enrolments;
         this.events = events;
         this.access = access;
         this.calendar = calendar;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
         this.messages = messages;
     }
 
@@ -77,6 +77,6 @@ public class LeavingFirms {
 
     private String text(LeavingReason reason, LocalDate day) {
         return messages.getMessage(
-                "LeavingReason." + reason, new Object[] {moments.day(day)}, LocaleContextHolder.getLocale());
+                "LeavingReason." + reason, new Object[] {dateFormatter.day(day)}, LocaleContextHolder.getLocale());
     }
 }

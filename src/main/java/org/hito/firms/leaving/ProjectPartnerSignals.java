@@ -10,7 +10,7 @@ import org.hito.initiative.InitiativeProjects;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.RegisteredParticipant;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 import org.springframework.stereotype.Component;
 
 /** Supplies engagement signals from projects: being a partner in a running project counts as a benefit today. */
@@ -35,9 +35,9 @@ class ProjectPartnerSignals implements EngagementSignalSource {
         }
         Map<String, UUID> firms = register.of(initiative).stream()
                 .collect(Collectors.toMap(
-                        it -> PlainName.of(it.actor().name()), RegisteredParticipant::organisation, (one, other) -> one));
+                        it -> NameNormaliser.of(it.actor().name()), RegisteredParticipant::organisation, (one, other) -> one));
         return partners.stream()
-                .flatMap(it -> Optional.ofNullable(firms.get(PlainName.of(it))).stream())
+                .flatMap(it -> Optional.ofNullable(firms.get(NameNormaliser.of(it))).stream())
                 .distinct()
                 .map(it -> new EngagementSignal(it, Kind.GOT, calendar.today()))
                 .toList();

@@ -15,7 +15,7 @@ import org.hito.command.Target;
 import org.hito.form.FormOption;
 import org.hito.initiative.Initiative;
 import org.hito.organisation.enrolment.Participation;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.register.AddRecord;
 import org.hito.register.Register;
 import org.hito.workflow.task.CommandForm;
@@ -70,7 +70,7 @@ public class RecordMarketStep extends AddRecord<Initiative, MarketStep> {
     public FormPrefill prefill(Initiative initiative) {
         FormPrefill standard = super.prefill(initiative);
         if (standard.options().getOrDefault("firms", List.of()).isEmpty()) {
-            throw new StateMoved("problem.no-firm-abroad");
+            throw new StateConflict("problem.no-firm-abroad");
         }
         Map<String, List<FormOption>> options = new HashMap<>(standard.options());
         options.put("helped", supportOptions(initiative.id()));

@@ -14,7 +14,7 @@ import org.hito.form.FormOption;
 import org.hito.initiative.InitiativeProjects;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.platform.Permission;
@@ -52,7 +52,7 @@ public class AnswerNeed implements FormCommand<Need, None> {
     private final TeamAccess team;
     private final NeedAuditWriter auditLog;
     private final ApplicationEventPublisher events;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final CommunityCalendar calendar;
     private final MessageSource texts;
     private final JsonMapper json;
@@ -66,7 +66,7 @@ public class AnswerNeed implements FormCommand<Need, None> {
             TeamAccess team,
             NeedAuditWriter auditLog,
             ApplicationEventPublisher events,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             CommunityCalendar calendar,
             MessageSource texts,
             JsonMapper json,
@@ -78,7 +78,7 @@ public class AnswerNeed implements FormCommand<Need, None> {
         this.team = team;
         this.auditLog = auditLog;
         this.events = events;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.calendar = calendar;
         this.texts = texts;
         this.json = json;
@@ -150,7 +150,7 @@ public class AnswerNeed implements FormCommand<Need, None> {
                 about == null ? null : label(input.form(), form.answer(), about),
                 form.words().strip(),
                 form.askOn(),
-                currentActor.person(),
+                currentUser.person(),
                 clock.instant(),
                 null);
         table.answer(id, needAnswer);

@@ -4,9 +4,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import org.hito.initiative.NeedsReported;
-import org.hito.platform.Actor;
+import org.hito.platform.ActingUser;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.workflow.task.FormEntries;
 import org.hito.workflow.task.FormEntry;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +26,7 @@ class LegacyNeedsMigration {
     private final FormEntries entries;
     private final PhaseNeeds needs;
     private final CommunityCalendar calendar;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final TransactionTemplate transaction;
 
     LegacyNeedsMigration(
@@ -34,13 +34,13 @@ class LegacyNeedsMigration {
             FormEntries entries,
             PhaseNeeds needs,
             CommunityCalendar calendar,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             TransactionTemplate transaction) {
         this.jdbc = jdbc;
         this.entries = entries;
         this.needs = needs;
         this.calendar = calendar;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.transaction = transaction;
     }
 
@@ -54,7 +54,7 @@ class LegacyNeedsMigration {
                 .query(PendingForm.class)
                 .list();
         if (!waiting.isEmpty()) {
-            currentActor.as(Actor.PROCESS, () -> {
+            currentUser.as(ActingUser.PROCESS, () -> {
                 waiting.forEach(it -> transaction.executeWithoutResult(status -> migrate(it)));
                 return waiting;
             });

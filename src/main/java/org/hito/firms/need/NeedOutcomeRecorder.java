@@ -6,8 +6,8 @@ import java.util.Objects;
 import org.hito.audit.AuditStream;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
-import org.hito.platform.CurrentActor;
-import org.hito.platform.StateMoved;
+import org.hito.platform.CurrentUser;
+import org.hito.platform.StateConflict;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -18,13 +18,13 @@ public class NeedOutcomeRecorder {
 
     private final NeedTable table;
     private final AuditLog auditLog;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final Clock clock;
 
-    NeedOutcomeRecorder(NeedTable table, AuditLog auditLog, CurrentActor currentActor, Clock clock) {
+    NeedOutcomeRecorder(NeedTable table, AuditLog auditLog, CurrentUser currentUser, Clock clock) {
         this.table = table;
         this.auditLog = auditLog;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.clock = clock;
     }
 
@@ -33,8 +33,8 @@ public class NeedOutcomeRecorder {
     public void execute(Need need, BigDecimal gained, Contentment content) {
         NeedAnswer needAnswer = Objects.requireNonNull(need.answer());
         NeedAnswer.Outcome outcome = new NeedAnswer.Outcome(gained, content, clock.instant());
-        if (!table.outcome(needAnswer.id(), outcome, currentActor.get().person())) {
-            throw StateMoved.slip("problem.outcome-told");
+        if (!table.outcome(needAnswer.id(), outcome, currentUser.get().person())) {
+            throw StateConflict.harmless("problem.outcome-told");
         }
         auditLog.record(AuditEntry.of(AuditStream.initiative(need.initiative()), "business.outcome-told")
                 .with("need", need.id().toString())

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.hito.initiative.InitiativeProjects;
 import org.hito.platform.Cursor;
-import org.hito.platform.ReadOnce;
+import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
 import org.hito.platform.list.SortKey;
 import org.hito.platform.list.SqlSource;
@@ -112,7 +112,7 @@ class NeedTable {
 
     /** Returns a firm's needs in all initiatives. */
     List<Need> ofFirm(UUID organisation) {
-        return ReadOnce.read(
+        return RequestCache.read(
                 new OfFirm(organisation), () -> jdbc.sql(select + " WHERE organisation = ? ORDER BY at DESC, id DESC")
                         .param(organisation)
                         .query(ROW)

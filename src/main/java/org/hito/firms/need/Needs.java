@@ -11,7 +11,7 @@ import org.hito.platform.Cursor;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
 import org.hito.platform.list.SqlSource;
-import org.hito.platform.past.Past;
+import org.hito.platform.past.AsOfReader;
 import org.hito.workflow.task.StartFormPage;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -23,13 +23,13 @@ public class Needs implements SubjectLoader<Need> {
     private final NeedTable table;
     private final Initiatives initiatives;
     private final InitiativeAccess access;
-    private final Past past;
+    private final AsOfReader asOfReader;
 
-    Needs(NeedTable table, Initiatives initiatives, InitiativeAccess access, Past past) {
+    Needs(NeedTable table, Initiatives initiatives, InitiativeAccess access, AsOfReader asOfReader) {
         this.table = table;
         this.initiatives = initiatives;
         this.access = access;
-        this.past = past;
+        this.asOfReader = asOfReader;
     }
 
     /** Newest first. */
@@ -71,7 +71,7 @@ public class Needs implements SubjectLoader<Need> {
 
     /** Users without access get "not found". */
     public Need get(UUID id) {
-        return past.there("business_need", id, () -> table.find(id)
+        return asOfReader.readExisting("business_need", id, () -> table.find(id)
                 .filter(it -> sees(it.initiative()))
                 .orElseThrow(Needs::unknown));
     }

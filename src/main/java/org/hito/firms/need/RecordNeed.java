@@ -18,9 +18,9 @@ import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.Organisations;
 import org.hito.organisation.register.Standing;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
@@ -63,7 +63,7 @@ public class RecordNeed implements FormCommand<Initiative, Need> {
     private final TeamAccess team;
     private final People people;
     private final NeedAuditWriter auditLog;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final CommunityCalendar calendar;
     private final JsonMapper json;
     private final Clock clock;
@@ -75,7 +75,7 @@ public class RecordNeed implements FormCommand<Initiative, Need> {
             TeamAccess team,
             People people,
             NeedAuditWriter auditLog,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             CommunityCalendar calendar,
             JsonMapper json,
             Clock clock) {
@@ -85,7 +85,7 @@ public class RecordNeed implements FormCommand<Initiative, Need> {
         this.team = team;
         this.people = people;
         this.auditLog = auditLog;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.calendar = calendar;
         this.json = json;
         this.clock = clock;
@@ -100,7 +100,7 @@ public class RecordNeed implements FormCommand<Initiative, Need> {
     public FormPrefill prefill(Initiative initiative) {
         List<FormOption> firms = firms(initiative.id());
         if (firms.isEmpty()) {
-            throw new StateMoved("problem.no-firm-to-hear");
+            throw new StateConflict("problem.no-firm-to-hear");
         }
         ObjectNode data = json.createObjectNode().put("saidOn", calendar.today().toString());
         return new FormPrefill(data, Map.of("firms", firms), Map.of(REACHED, "=true"));
@@ -140,7 +140,7 @@ public class RecordNeed implements FormCommand<Initiative, Need> {
     /** Stores the need of a known firm. If the form names no source, it is a call or the firm itself. */
     @Transactional(propagation = Propagation.MANDATORY)
     public Need keep(UUID initiative, UUID firm, RecordNeedForm form) {
-        UUID person = currentActor.get().person();
+        UUID person = currentUser.get().person();
         return keep(
                 initiative,
                 firm,
@@ -174,7 +174,7 @@ public class RecordNeed implements FormCommand<Initiative, Need> {
                 area,
                 source,
                 day,
-                currentActor.get().person(),
+                currentUser.get().person(),
                 clock.instant(),
                 null,
                 null);

@@ -9,7 +9,7 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.NotFound;
-import org.hito.platform.past.Past;
+import org.hito.platform.past.AsOfReader;
 import org.springframework.stereotype.Component;
 
 /** Finds the networks that the current user may see. */
@@ -22,14 +22,14 @@ public class FirmNetworks implements SubjectLoader<FirmNetwork> {
     private final Initiatives initiatives;
     private final InitiativeAccess access;
     private final TeamAccess team;
-    private final Past past;
+    private final AsOfReader asOfReader;
 
-    FirmNetworks(FirmNetworkTable table, Initiatives initiatives, InitiativeAccess access, TeamAccess team, Past past) {
+    FirmNetworks(FirmNetworkTable table, Initiatives initiatives, InitiativeAccess access, TeamAccess team, AsOfReader asOfReader) {
         this.table = table;
         this.initiatives = initiatives;
         this.access = access;
         this.team = team;
-        this.past = past;
+        this.asOfReader = asOfReader;
     }
 
     /** Newest first. */
@@ -52,7 +52,7 @@ public class FirmNetworks implements SubjectLoader<FirmNetwork> {
 
     /** Users who may not see its initiative get "not found". */
     public FirmNetwork get(UUID id) {
-        return past.there("business_network", id, () -> known(id));
+        return asOfReader.readExisting("business_network", id, () -> known(id));
     }
 
     private FirmNetwork known(UUID id) {

@@ -13,9 +13,9 @@ import org.hito.initiative.TeamAccess;
 import org.hito.organisation.enrolment.Participation;
 import org.hito.organisation.register.Organisations;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
@@ -43,7 +43,7 @@ public class FoundNetwork implements FormCommand<Initiative, FirmNetwork> {
     private final Organisations organisations;
     private final TeamAccess team;
     private final NetworkAuditWriter auditLog;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final CommunityCalendar calendar;
     private final JsonMapper json;
     private final Clock clock;
@@ -55,7 +55,7 @@ public class FoundNetwork implements FormCommand<Initiative, FirmNetwork> {
             Organisations organisations,
             TeamAccess team,
             NetworkAuditWriter auditLog,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             CommunityCalendar calendar,
             JsonMapper json,
             Clock clock) {
@@ -65,7 +65,7 @@ public class FoundNetwork implements FormCommand<Initiative, FirmNetwork> {
         this.organisations = organisations;
         this.team = team;
         this.auditLog = auditLog;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.calendar = calendar;
         this.json = json;
         this.clock = clock;
@@ -80,7 +80,7 @@ public class FoundNetwork implements FormCommand<Initiative, FirmNetwork> {
     public FormPrefill prefill(Initiative initiative) {
         List<FormOption> firms = participation.options(initiative.id());
         if (firms.isEmpty()) {
-            throw new StateMoved("problem.no-firm-for-network");
+            throw new StateConflict("problem.no-firm-for-network");
         }
         ObjectNode data =
                 json.createObjectNode().put("foundedOn", calendar.today().toString());
@@ -104,7 +104,7 @@ public class FoundNetwork implements FormCommand<Initiative, FirmNetwork> {
                         .toList(),
                 List.of(new FirmNetwork.Rules(1, form.rules(), form.foundedOn(), null)),
                 List.of(),
-                currentActor.person(),
+                currentUser.person(),
                 clock.instant());
         table.add(network);
         auditLog.founded(network);

@@ -13,7 +13,7 @@ import org.hito.organisation.enrolment.Participation;
 import org.hito.organisation.register.Organisations;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
@@ -70,7 +70,7 @@ public class JoinNetwork implements FormCommand<FirmNetwork, None> {
                 .filter(firm -> !members.contains(firm.value()))
                 .toList();
         if (others.isEmpty()) {
-            throw StateMoved.slip("problem.all-in-network");
+            throw StateConflict.harmless("problem.all-in-network");
         }
         ObjectNode data = json.createObjectNode().put("day", calendar.today().toString());
         return new FormPrefill(data, Map.of("firms", others));

@@ -9,7 +9,7 @@ import org.hito.form.FieldError;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
@@ -56,7 +56,7 @@ public class LeaveNetwork implements FormCommand<FirmNetwork, None> {
     public FormPrefill prefill(FirmNetwork network) {
         List<FirmNetwork.Member> members = network.current();
         if (members.isEmpty()) {
-            throw new StateMoved("problem.nobody-in-network");
+            throw new StateConflict("problem.nobody-in-network");
         }
         ObjectNode data = json.createObjectNode().put("day", calendar.today().toString());
         return new FormPrefill(

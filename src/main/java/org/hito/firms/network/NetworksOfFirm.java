@@ -6,7 +6,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import org.hito.organisation.register.OrganisationProfileSource;
 import org.hito.organisation.register.Organisation;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -19,12 +19,12 @@ import org.springframework.stereotype.Component;
 class NetworksOfFirm implements OrganisationProfileSource {
 
     private final FirmNetworks networks;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
     private final MessageSource messages;
 
-    NetworksOfFirm(FirmNetworks networks, Moments moments, MessageSource messages) {
+    NetworksOfFirm(FirmNetworks networks, DateFormatter dateFormatter, MessageSource messages) {
         this.networks = networks;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
         this.messages = messages;
     }
 
@@ -76,12 +76,12 @@ class NetworksOfFirm implements OrganisationProfileSource {
                 .toList();
         FirmNetwork.Member last =
                 here.stream().filter(one -> one.until() == null).findFirst().orElseGet(() -> here.get(here.size() - 1));
-        String since = moments.day(last.since());
+        String since = dateFormatter.day(last.since());
         return new Line(
                 it.name(),
                 last.until() == null
                         ? text("firm-network.since", since)
-                        : text("firm-network.from-until", since, moments.day(last.until())),
+                        : text("firm-network.from-until", since, dateFormatter.day(last.until())),
                 last.until() == null ? null : "LEFT",
                 path,
                 last.since());

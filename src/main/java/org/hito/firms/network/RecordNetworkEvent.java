@@ -14,7 +14,7 @@ import org.hito.form.FieldError;
 import org.hito.initiative.TeamAccess;
 import org.hito.organisation.register.Organisations;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.CommandForm;
@@ -38,7 +38,7 @@ public class RecordNetworkEvent implements FormCommand<FirmNetwork, None> {
     private final FirmNetworkTable table;
     private final Organisations organisations;
     private final NetworkAuditWriter auditLog;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final CommunityCalendar calendar;
     private final JsonMapper json;
     private final Clock clock;
@@ -48,7 +48,7 @@ public class RecordNetworkEvent implements FormCommand<FirmNetwork, None> {
             FirmNetworkTable table,
             Organisations organisations,
             NetworkAuditWriter auditLog,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             CommunityCalendar calendar,
             JsonMapper json,
             Clock clock,
@@ -56,7 +56,7 @@ public class RecordNetworkEvent implements FormCommand<FirmNetwork, None> {
         this.table = table;
         this.organisations = organisations;
         this.auditLog = auditLog;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.calendar = calendar;
         this.json = json;
         this.clock = clock;
@@ -97,7 +97,7 @@ public class RecordNetworkEvent implements FormCommand<FirmNetwork, None> {
                         .toList(),
                 form.amount(),
                 Objects.requireNonNullElse(form.evidence(), List.of()));
-        table.add(network.id(), event, currentActor.person(), Timestamp.from(clock.instant()));
+        table.add(network.id(), event, currentUser.person(), Timestamp.from(clock.instant()));
         auditLog.eventRecorded(network, event, input.evidence());
         if (form.rules() != null) {
             FirmNetwork.Rules rules =

@@ -13,10 +13,10 @@ import java.util.stream.Collectors;
 import org.hito.firms.question.FirmQuestionType.ContextLine;
 import org.hito.initiative.Initiatives;
 import org.hito.organisation.contact.ReachableContacts;
-import org.hito.platform.Actor;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.ActingUser;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.NotFound;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.engine.DeployedForms;
 import org.hito.workflow.task.FormSubmission;
 import org.hito.workflow.task.TaskForms;
@@ -41,7 +41,7 @@ public class FirmAnswerLinks {
     private final ReachableContacts contacts;
     private final TaskForms taskForms;
     private final DeployedForms deployed;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final JsonMapper json;
     private final Clock clock;
     private final FormSubmission submission;
@@ -54,7 +54,7 @@ public class FirmAnswerLinks {
             ReachableContacts contacts,
             TaskForms taskForms,
             DeployedForms deployed,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             JsonMapper json,
             Clock clock,
             FormSubmission submission) {
@@ -65,7 +65,7 @@ public class FirmAnswerLinks {
         this.contacts = contacts;
         this.taskForms = taskForms;
         this.deployed = deployed;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.json = json;
         this.clock = clock;
         this.submission = submission;
@@ -156,7 +156,7 @@ public class FirmAnswerLinks {
     @Transactional
     public void submitReply(String secret, ObjectNode sent) {
         OpenedQuestion openedQuestion = open(secret);
-        currentActor.as(Actor.PROCESS, () -> submitReply(openedQuestion, sent));
+        currentUser.as(ActingUser.PROCESS, () -> submitReply(openedQuestion, sent));
     }
 
     /** Stores the reply of the firm's signed-in user, and ends the task to call. */
@@ -168,7 +168,7 @@ public class FirmAnswerLinks {
     private FirmQuestion submitReply(OpenedQuestion openedQuestion, ObjectNode sent) {
         FirmQuestion question = openedQuestion.question();
         if (openedQuestion.answered() || openedQuestion.over() || !table.reply(question, clock.instant())) {
-            throw StateMoved.slip("problem.outcome-told");
+            throw StateConflict.harmless("problem.outcome-told");
         }
         TaskForms.Handed form = form(openedQuestion);
         ObjectNode answers =
@@ -185,7 +185,7 @@ public class FirmAnswerLinks {
     @Transactional
     public boolean unsubscribe(String secret) {
         UUID contact = Objects.requireNonNull(open(secret).question().contact());
-        currentActor.as(Actor.PROCESS, () -> {
+        currentUser.as(ActingUser.PROCESS, () -> {
             contacts.withdrawConsent(contact);
             return contact;
         });

@@ -18,8 +18,8 @@ import org.hito.organisation.contact.ContactMail;
 import org.hito.organisation.contact.ReachableContacts;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.platform.NotFound;
-import org.hito.platform.StateMoved;
-import org.hito.platform.web.Moments;
+import org.hito.platform.StateConflict;
+import org.hito.platform.web.DateFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -39,7 +39,7 @@ public class FirmQuestionSender {
     private final Initiatives initiatives;
     private final FirmCalls calls;
     private final AuditLog auditLog;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
     private final Clock clock;
 
     FirmQuestionSender(
@@ -50,7 +50,7 @@ public class FirmQuestionSender {
             Initiatives initiatives,
             FirmCalls calls,
             AuditLog auditLog,
-            Moments moments,
+            DateFormatter dateFormatter,
             Clock clock) {
         this.table = table;
         this.contacts = contacts;
@@ -59,7 +59,7 @@ public class FirmQuestionSender {
         this.initiatives = initiatives;
         this.calls = calls;
         this.auditLog = auditLog;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
         this.clock = clock;
     }
 
@@ -74,7 +74,7 @@ public class FirmQuestionSender {
                 .filter(it -> it.about() == FirmQuestionKind.NEEDS && it.firm().id().equals(firm))
                 .findFirst()
                 .ifPresent(it -> {
-                    throw StateMoved.slip("problem.firm-asked", asked.name(), moments.day(it.askedAt()));
+                    throw StateConflict.harmless("problem.firm-asked", asked.name(), dateFormatter.day(it.askedAt()));
                 });
         return ask(initiative, asked, FirmQuestionKind.NEEDS, new Link(null, null, null), Map.of())
                 .orElseThrow();

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.identity.SecretToken;
-import org.hito.platform.ReadOnce;
+import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -60,7 +60,7 @@ class FirmQuestionTable {
     }
 
     List<FirmQuestion> all(Collection<UUID> ids) {
-        return ReadOnce.read(new All(Set.copyOf(ids)), () -> jdbc.sql(SELECT + " WHERE q.id = ANY (?)")
+        return RequestCache.read(new All(Set.copyOf(ids)), () -> jdbc.sql(SELECT + " WHERE q.id = ANY (?)")
                 .param(ids.toArray(UUID[]::new))
                 .query(ROW)
                 .list());

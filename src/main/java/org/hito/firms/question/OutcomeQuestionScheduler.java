@@ -3,9 +3,9 @@ package org.hito.firms.question;
 import java.util.List;
 import java.util.UUID;
 import org.hito.firms.need.Needs;
-import org.hito.platform.Actor;
+import org.hito.platform.ActingUser;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -18,7 +18,7 @@ public class OutcomeQuestionScheduler {
     private final Needs needs;
     private final FirmQuestionSender ask;
     private final CommunityCalendar calendar;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final TransactionTemplate transaction;
 
     OutcomeQuestionScheduler(
@@ -26,13 +26,13 @@ public class OutcomeQuestionScheduler {
             Needs needs,
             FirmQuestionSender ask,
             CommunityCalendar calendar,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             TransactionTemplate transaction) {
         this.table = table;
         this.needs = needs;
         this.ask = ask;
         this.calendar = calendar;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.transaction = transaction;
     }
 
@@ -41,7 +41,7 @@ public class OutcomeQuestionScheduler {
     public void sendDueQuestions() {
         List<UUID> due = table.due(calendar.today());
         if (!due.isEmpty()) {
-            currentActor.as(Actor.PROCESS, () -> {
+            currentUser.as(ActingUser.PROCESS, () -> {
                 due.forEach(it -> transaction.executeWithoutResult(status -> ask.askForOutcome(needs.answeredBy(it))));
                 return due;
             });

@@ -10,7 +10,7 @@ import org.hito.firms.need.Need;
 import org.hito.firms.need.Needs;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
@@ -51,8 +51,8 @@ public class RecordOutcome implements FormCommand<Need, None> {
         return team.permission(need.initiative())
                 .unless(
                         needAnswer == null || needAnswer.kind() == AnswerKind.NOTHING,
-                        () -> new StateMoved("problem.need-unanswered"))
-                .unless(needAnswer != null && needAnswer.outcome() != null, () -> StateMoved.slip("problem.outcome-told"));
+                        () -> new StateConflict("problem.need-unanswered"))
+                .unless(needAnswer != null && needAnswer.outcome() != null, () -> StateConflict.harmless("problem.outcome-told"));
     }
 
     @Override

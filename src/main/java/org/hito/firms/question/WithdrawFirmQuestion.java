@@ -16,7 +16,7 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.springframework.http.HttpStatus;
 
 /** Withdraws a question to a firm. Its link stops working, and its task to call ends. */
@@ -81,7 +81,7 @@ public class WithdrawFirmQuestion
                 .filter(it -> it.initiative().equals(reference.initiative().id()))
                 .orElseThrow(() -> new NotFound(NOT_FOUND));
         if (!table.close(question.id(), clock.instant())) {
-            throw new StateMoved("problem.question-closed");
+            throw new StateConflict("problem.question-closed");
         }
         retraction.retract(question);
         auditLog.record(AuditEntry.of(AuditStream.initiative(question.initiative()), "business.question-withdrawn")

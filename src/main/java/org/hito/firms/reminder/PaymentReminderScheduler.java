@@ -1,9 +1,9 @@
 package org.hito.firms.reminder;
 
 import java.util.List;
-import org.hito.platform.Actor;
+import org.hito.platform.ActingUser;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -16,7 +16,7 @@ public class PaymentReminderScheduler {
     private final ReminderPolicy policy;
     private final RemindPayment remind;
     private final CommunityCalendar calendar;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final TransactionTemplate transaction;
 
     PaymentReminderScheduler(
@@ -24,13 +24,13 @@ public class PaymentReminderScheduler {
             ReminderPolicy policy,
             RemindPayment remind,
             CommunityCalendar calendar,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             TransactionTemplate transaction) {
         this.table = table;
         this.policy = policy;
         this.remind = remind;
         this.calendar = calendar;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.transaction = transaction;
     }
 
@@ -41,7 +41,7 @@ public class PaymentReminderScheduler {
                 .filter(this::due)
                 .toList();
         if (!due.isEmpty()) {
-            currentActor.as(Actor.PROCESS, () -> {
+            currentUser.as(ActingUser.PROCESS, () -> {
                 due.forEach(it -> transaction.executeWithoutResult(status ->
                         table.locked(it.charge()).filter(this::due).ifPresent(now -> remind.sendAutomatic(now.charge()))));
                 return due;

@@ -26,9 +26,9 @@ import org.hito.firms.question.FirmReply;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.platform.web.Amounts;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.hito.workflow.task.FormPrefill;
 import org.springframework.context.MessageSource;
 import org.springframework.context.event.EventListener;
@@ -57,7 +57,7 @@ public class RemindPayment implements ButtonCommand<Charge, FirmQuestion>, Subje
     private final FirmQuestions questions;
     private final CommunityCalendar calendar;
     private final Amounts amounts;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
     private final MessageSource messages;
     private final TeamAccess team;
 
@@ -68,7 +68,7 @@ public class RemindPayment implements ButtonCommand<Charge, FirmQuestion>, Subje
             FirmQuestions questions,
             CommunityCalendar calendar,
             Amounts amounts,
-            Moments moments,
+            DateFormatter dateFormatter,
             MessageSource messages,
             TeamAccess team) {
         this.charges = charges;
@@ -77,7 +77,7 @@ public class RemindPayment implements ButtonCommand<Charge, FirmQuestion>, Subje
         this.questions = questions;
         this.calendar = calendar;
         this.amounts = amounts;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
         this.messages = messages;
         this.team = team;
     }
@@ -102,7 +102,7 @@ public class RemindPayment implements ButtonCommand<Charge, FirmQuestion>, Subje
     @Override
     public FirmQuestion execute(Charge charge) {
         questions.openOn(charge.id()).stream().findFirst().ifPresent(it -> {
-            throw StateMoved.slip("problem.firm-reminded", charge.firm(), moments.day(it.askedAt()));
+            throw StateConflict.harmless("problem.firm-reminded", charge.firm(), dateFormatter.day(it.askedAt()));
         });
         return ask(charge);
     }
@@ -133,7 +133,7 @@ public class RemindPayment implements ButtonCommand<Charge, FirmQuestion>, Subje
                         "until",
                         text(
                                 charge.overdue() ? "reminder.was-until" : "reminder.is-until",
-                                moments.day(charge.payBy()))));
+                                dateFormatter.day(charge.payBy()))));
     }
 
     /** Cancels the open reminders of a settled charge. */
@@ -162,10 +162,10 @@ public class RemindPayment implements ButtonCommand<Charge, FirmQuestion>, Subje
     public List<ContextLine> context(FirmQuestion question) {
         Charge it = charge(question);
         return List.of(
-                new ContextLine(text("reminder.for"), it.serviceName() + ", " + moments.day(it.day()), "/charges/" + it.id()),
+                new ContextLine(text("reminder.for"), it.serviceName() + ", " + dateFormatter.day(it.day()), "/charges/" + it.id()),
                 new ContextLine(
                         text("reminder.left"),
-                        text("reminder.left.until", amounts.of(it.left(), it.currency()), moments.day(it.payBy())),
+                        text("reminder.left.until", amounts.of(it.left(), it.currency()), dateFormatter.day(it.payBy())),
                         null));
     }
 

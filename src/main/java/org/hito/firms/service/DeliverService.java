@@ -19,11 +19,11 @@ import org.hito.initiative.TeamAccess;
 import org.hito.organisation.enrolment.Participation;
 import org.hito.organisation.register.Organisations;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Ids;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
@@ -68,7 +68,7 @@ public class DeliverService
     private final PriceTerms terms;
     private final Organisations organisations;
     private final ServiceAuditWriter auditLog;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final CommunityCalendar calendar;
     private final Clock clock;
     private final JsonMapper json;
@@ -83,7 +83,7 @@ public class DeliverService
             PriceTerms terms,
             Organisations organisations,
             ServiceAuditWriter auditLog,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             CommunityCalendar calendar,
             Clock clock,
             JsonMapper json) {
@@ -96,7 +96,7 @@ public class DeliverService
         this.terms = terms;
         this.organisations = organisations;
         this.auditLog = auditLog;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.calendar = calendar;
         this.clock = clock;
         this.json = json;
@@ -153,12 +153,12 @@ public class DeliverService
                                 || it.id().equals(scope.service().id()))
                         .toList();
         if (offered.isEmpty()) {
-            throw new StateMoved("problem.no-service-to-deliver");
+            throw new StateConflict("problem.no-service-to-deliver");
         }
         ClusterService first = offered.get(0);
         List<FormOption> firms = choice.offered(first, served(first));
         if (firms.isEmpty()) {
-            throw new StateMoved("problem.no-firm-to-serve");
+            throw new StateConflict("problem.no-firm-to-serve");
         }
         // API clients may send the initial data back. The page replaces the firm with the chosen one.
         ObjectNode data = json.createObjectNode()
@@ -229,7 +229,7 @@ public class DeliverService
                 form.notes().strip(),
                 Objects.requireNonNullElse(form.evidence(), List.of()),
                 override,
-                currentActor.person(),
+                currentUser.person(),
                 clock.instant(),
                 PriceTerms.of(service, form.day(), form.payBy()));
         deliveries.add(delivery);

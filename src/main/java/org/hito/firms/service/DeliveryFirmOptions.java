@@ -100,7 +100,7 @@ class DeliveryFirmOptions {
                 .param(
                         "taxId",
                         TaxId.read(typed)
-                                .filter(TaxId.Typed::right)
+                                .filter(TaxId.Typed::hasValidCheckDigit)
                                 .map(it -> it.taxId().digits())
                                 .orElse(null))
                 .query((row, n) -> new FormOption(row.getString(1), row.getString(2)))

@@ -4,7 +4,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -18,13 +18,13 @@ public class FreeServiceLimit {
     private final FreeServiceWindowMonths months;
     private final DeliveryTable deliveries;
     private final OverrideTable overrides;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
 
-    FreeServiceLimit(FreeServiceWindowMonths months, DeliveryTable deliveries, OverrideTable overrides, Moments moments) {
+    FreeServiceLimit(FreeServiceWindowMonths months, DeliveryTable deliveries, OverrideTable overrides, DateFormatter dateFormatter) {
         this.months = months;
         this.deliveries = deliveries;
         this.overrides = overrides;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
     }
 
     public int months() {
@@ -52,7 +52,7 @@ public class FreeServiceLimit {
                 .map(earlier -> overrides
                         .usable(service, firm)
                         .map(ServiceOverride::id)
-                        .orElseThrow(() -> new ServiceAlreadyGiven(earlier, moments.day(earlier.day()), months())))
+                        .orElseThrow(() -> new ServiceAlreadyGiven(earlier, dateFormatter.day(earlier.day()), months())))
                 .orElse(null);
     }
 

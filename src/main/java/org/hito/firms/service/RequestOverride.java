@@ -17,12 +17,12 @@ import org.hito.council.round.RoundClosed;
 import org.hito.council.rule.Outcome;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamAccess;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Ids;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
-import org.hito.platform.web.Moments;
+import org.hito.platform.StateConflict;
+import org.hito.platform.web.DateFormatter;
 import org.hito.workflow.task.Notices;
 import org.springframework.context.MessageSource;
 import org.springframework.context.event.EventListener;
@@ -57,8 +57,8 @@ public class RequestOverride implements InputCommand<ClusterService, ServiceOver
     private final SupersededDecisions supersededDecisions;
     private final ServiceAuditWriter auditLog;
     private final Notices notices;
-    private final CurrentActor currentActor;
-    private final Moments moments;
+    private final CurrentUser currentUser;
+    private final DateFormatter dateFormatter;
     private final MessageSource texts;
     private final Clock clock;
 
@@ -72,8 +72,8 @@ public class RequestOverride implements InputCommand<ClusterService, ServiceOver
             SupersededDecisions supersededDecisions,
             ServiceAuditWriter auditLog,
             Notices notices,
-            CurrentActor currentActor,
-            Moments moments,
+            CurrentUser currentUser,
+            DateFormatter dateFormatter,
             MessageSource texts,
             Clock clock) {
         this.deliveries = deliveries;
@@ -85,8 +85,8 @@ public class RequestOverride implements InputCommand<ClusterService, ServiceOver
         this.supersededDecisions = supersededDecisions;
         this.auditLog = auditLog;
         this.notices = notices;
-        this.currentActor = currentActor;
-        this.moments = moments;
+        this.currentUser = currentUser;
+        this.dateFormatter = dateFormatter;
         this.texts = texts;
         this.clock = clock;
     }
@@ -106,25 +106,25 @@ public class RequestOverride implements InputCommand<ClusterService, ServiceOver
             throw new NotFound("problem.actor-not-found");
         }
         if (!service.offered()) {
-            throw new StateMoved("problem.service-retired", service.name());
+            throw new StateConflict("problem.service-retired", service.name());
         }
         ServiceDelivery earlier = Optional.of(service)
                 .filter(ClusterService::free)
-                .flatMap(it -> window.blockingDelivery(firm, it.line(), moments.today()))
-                .orElseThrow(() -> StateMoved.slip("problem.nothing-in-the-way"));
+                .flatMap(it -> window.blockingDelivery(firm, it.line(), dateFormatter.today()))
+                .orElseThrow(() -> StateConflict.harmless("problem.nothing-in-the-way"));
         if (overrides.usable(service.id(), firm).isPresent()) {
-            throw StateMoved.slip("problem.override-granted");
+            throw StateConflict.harmless("problem.override-granted");
         }
         UUID body = initiatives.get(service.initiative()).body();
         if (body == null) {
-            throw new StateMoved("problem.no-deciding-body");
+            throw new StateConflict("problem.no-deciding-body");
         }
         UUID item = council.execute(question(body, service, earlier, grounds));
         UUID id = UUID.randomUUID();
         try {
-            overrides.add(id, service.id(), earlier, item, grounds, currentActor.person(), clock.instant());
+            overrides.add(id, service.id(), earlier, item, grounds, currentUser.person(), clock.instant());
         } catch (DuplicateKeyException pending) {
-            throw StateMoved.slip("problem.override-pending");
+            throw StateConflict.harmless("problem.override-pending");
         }
         auditLog.overrideRequested(service, earlier, item.toString(), grounds);
         return overrides.find(id).orElseThrow();
@@ -150,13 +150,13 @@ public class RequestOverride implements InputCommand<ClusterService, ServiceOver
                         service.name(),
                         earlier.firm(),
                         earlier.serviceName(),
-                        moments.day(earlier.day()),
+                        dateFormatter.day(earlier.day()),
                         earlier.initiativeName(),
                         window.months(),
                         grounds),
                 List.of(),
                 List.of(earlier.firm()),
-                currentActor.person());
+                currentUser.person());
     }
 
     @EventListener

@@ -10,7 +10,7 @@ import org.hito.command.None;
 import org.hito.command.ReasonRequest;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 
 /** Removes a service from the catalogue. Its deliveries stay on record. */
 @CommandRoute(
@@ -43,7 +43,7 @@ public class RetireService implements InputCommand<ClusterService, ReasonRequest
     @Override
     public Permission precondition(ClusterService service) {
         return Permission.granted()
-                .unless(!service.offered(), () -> new StateMoved("problem.service-retired", service.name()));
+                .unless(!service.offered(), () -> new StateConflict("problem.service-retired", service.name()));
     }
 
     @Override

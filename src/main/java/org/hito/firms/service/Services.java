@@ -10,7 +10,7 @@ import org.hito.platform.Cursor;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
 import org.hito.platform.list.SqlSource;
-import org.hito.platform.past.Past;
+import org.hito.platform.past.AsOfReader;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -27,7 +27,7 @@ public class Services implements SubjectLoader<ClusterService> {
     private final OverrideTable overrides;
     private final InitiativeList initiatives;
     private final TeamAccess access;
-    private final Past past;
+    private final AsOfReader asOfReader;
 
     Services(
             ServiceTable services,
@@ -35,13 +35,13 @@ public class Services implements SubjectLoader<ClusterService> {
             OverrideTable overrides,
             InitiativeList initiatives,
             TeamAccess access,
-            Past past) {
+            AsOfReader asOfReader) {
         this.services = services;
         this.deliveries = deliveries;
         this.overrides = overrides;
         this.initiatives = initiatives;
         this.access = access;
-        this.past = past;
+        this.asOfReader = asOfReader;
     }
 
     /** Null components do not filter. */
@@ -90,7 +90,7 @@ public class Services implements SubjectLoader<ClusterService> {
     }
 
     public ClusterService get(UUID id) {
-        return past.there("cluster_service", id, () -> loadService(id));
+        return asOfReader.readExisting("cluster_service", id, () -> loadService(id));
     }
 
     private ClusterService loadService(UUID id) {
@@ -100,7 +100,7 @@ public class Services implements SubjectLoader<ClusterService> {
     }
 
     public ServiceDelivery delivery(UUID id) {
-        return past.there("service_delivery", id, () -> loadDelivery(id));
+        return asOfReader.readExisting("service_delivery", id, () -> loadDelivery(id));
     }
 
     private ServiceDelivery loadDelivery(UUID id) {
@@ -113,7 +113,7 @@ public class Services implements SubjectLoader<ClusterService> {
     }
 
     public ServiceOverride override(UUID id) {
-        return past.there("service_override", id, () -> loadOverride(id));
+        return asOfReader.readExisting("service_override", id, () -> loadOverride(id));
     }
 
     private ServiceOverride loadOverride(UUID id) {

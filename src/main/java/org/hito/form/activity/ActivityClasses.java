@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 
 /** Searches the CIIU classes of economic activity by name, so that users need not know the codes. */
 public final class ActivityClasses {
@@ -52,7 +52,7 @@ public final class ActivityClasses {
      * shortest matches come first.
      */
     public static List<ActivityClass> search(String typed, int most) {
-        String plain = PlainName.of(typed);
+        String plain = NameNormaliser.of(typed);
         List<String> asked = words(plain).map(ActivityClasses::singular).toList();
         if (asked.isEmpty()) {
             return List.of();
@@ -89,12 +89,12 @@ public final class ActivityClasses {
     public static Optional<ActivityClass> resolve(String typed) {
         List<ActivityClass> found = search(typed, 2);
         boolean one = found.size() == 1
-                || !found.isEmpty() && PlainName.of(found.get(0).name()).equals(PlainName.of(typed));
+                || !found.isEmpty() && NameNormaliser.of(found.get(0).name()).equals(NameNormaliser.of(typed));
         return one
                 ? Optional.of(found.get(0))
                 : ALL.stream()
                         .map(Entry::activity)
-                        .filter(it -> PlainName.of(it.toString()).equals(PlainName.of(typed)))
+                        .filter(it -> NameNormaliser.of(it.toString()).equals(NameNormaliser.of(typed)))
                         .findFirst();
     }
 
@@ -112,9 +112,9 @@ public final class ActivityClasses {
         return lines("ciiu-rev4-ac.txt")
                 .map(it -> new Entry(
                         it,
-                        PlainName.of(it.name()),
-                        words(PlainName.of(it.name())).toList(),
-                        words(PlainName.of(everyday.getOrDefault(it.code(), "")))
+                        NameNormaliser.of(it.name()),
+                        words(NameNormaliser.of(it.name())).toList(),
+                        words(NameNormaliser.of(everyday.getOrDefault(it.code(), "")))
                                 .toList()))
                 .toList();
     }

@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.hito.platform.SearchWords;
+import org.hito.platform.SearchPatterns;
 
 /** The month names, years and separators that days and periods share. Patterns apply to {@linkplain #normalise normalised} text. */
 final class DatePatterns {
@@ -41,7 +41,7 @@ final class DatePatterns {
 
     /** Lower case, without accents, with plain spaces and hyphens. */
     static String normalise(String typed) {
-        String spaced = SPACES.matcher(SearchWords.whole(typed)).replaceAll(" ");
+        String spaced = SPACES.matcher(SearchPatterns.plainFullText(typed)).replaceAll(" ");
         return DASH.matcher(spaced).replaceAll("-").strip();
     }
 

@@ -2,7 +2,7 @@ package org.hito.form.typed;
 
 import java.text.Normalizer;
 import java.util.regex.Pattern;
-import org.hito.platform.UnseenCharacters;
+import org.hito.platform.InvisibleCharacters;
 
 /** Text as it is stored: composed Unicode (NFC), one kind of line break, no zero-width spaces and no space around it. */
 public final class PlainText {
@@ -12,7 +12,7 @@ public final class PlainText {
     private PlainText() {}
 
     public static String of(String raw) {
-        String text = Normalizer.normalize(UnseenCharacters.normalise(raw), Normalizer.Form.NFC);
+        String text = Normalizer.normalize(InvisibleCharacters.normalise(raw), Normalizer.Form.NFC);
         int start = 0;
         int end = text.length();
         while (start < end && isSpace(text.charAt(start))) {
@@ -26,12 +26,12 @@ public final class PlainText {
 
     /** Whether a text has a forbidden character. A line break is one unless the field has several lines. */
     public static boolean hasControls(String text, boolean manyLines) {
-        return UnseenCharacters.inText(text) || (!manyLines && text.indexOf('\n') >= 0);
+        return InvisibleCharacters.hasForbiddenInText(text) || (!manyLines && text.indexOf('\n') >= 0);
     }
 
     /** Removes what {@link #hasControls} would reject. In a single line, line breaks become a space. */
     public static String withoutControls(String text, boolean manyLines) {
-        String clean = UnseenCharacters.clean(text);
+        String clean = InvisibleCharacters.clean(text);
         return manyLines ? clean : LINE_BREAKS.matcher(clean).replaceAll(" ");
     }
 

@@ -5,7 +5,7 @@ import java.time.OffsetDateTime;
 import java.util.Map;
 import org.hito.audit.HistoryEntry;
 import org.hito.history.InitiativeHistory.DescribedEntry;
-import org.hito.platform.Actor;
+import org.hito.platform.ActingUser;
 import org.hito.platform.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +30,7 @@ public record AuditEntryJson(
 
     /** @param username null if the process acted; the data then name the user who triggered it */
     @Schema(name = "EntryActor")
-    public record ActingUserJson(Actor.Kind kind, @Nullable String username) {}
+    public record ActingUserJson(ActingUser.Kind kind, @Nullable String username) {}
 
     public static AuditEntryJson of(DescribedEntry describedEntry, CommunityCalendar calendar) {
         HistoryEntry entry = describedEntry.entry();

@@ -21,8 +21,8 @@ import org.hito.platform.Cursor;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageLimit;
-import org.hito.platform.PastMoment;
-import org.hito.platform.web.Moments;
+import org.hito.platform.AsOfTime;
+import org.hito.platform.web.DateFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -46,7 +46,7 @@ public class AuditEntryLinks {
     private final InitiativeHistory history;
     private final AuditNames names;
     private final People people;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
     private final MessageSource messages;
 
     AuditEntryLinks(
@@ -55,14 +55,14 @@ public class AuditEntryLinks {
             InitiativeHistory history,
             AuditNames names,
             People people,
-            Moments moments,
+            DateFormatter dateFormatter,
             MessageSource messages) {
         this.entries = entries;
         this.search = search;
         this.history = history;
         this.names = names;
         this.people = people;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
         this.messages = messages;
     }
 
@@ -95,7 +95,7 @@ public class AuditEntryLinks {
             return List.of();
         }
         Criteria criteria = new Criteria(List.of(), null, Set.of(thing), Set.of(kind), Set.of(), null, null);
-        Instant then = PastMoment.read();
+        Instant then = AsOfTime.read();
         // with an as-of date, a cursor at that moment skips the later entries
         String after = then == null ? null : Cursor.of(then, "", 0L).encoded();
         List<LocatedEntry> found =
@@ -109,7 +109,7 @@ public class AuditEntryLinks {
     private String place(HistoryEntry entry) {
         return messages.getMessage(
                 "finding.entry.place",
-                new Object[] {String.valueOf(entry.seq()), names.ofStream(entry.stream()), moments.moment(entry.at())},
+                new Object[] {String.valueOf(entry.seq()), names.ofStream(entry.stream()), dateFormatter.moment(entry.at())},
                 LocaleContextHolder.getLocale());
     }
 

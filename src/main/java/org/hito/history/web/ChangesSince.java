@@ -21,7 +21,7 @@ import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
-import org.hito.platform.PastMoment;
+import org.hito.platform.AsOfTime;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -64,7 +64,7 @@ public class ChangesSince {
      * @return null if the page shows today, or the user may read no such history
      */
     public @Nullable String of(String page) {
-        Instant read = PastMoment.read();
+        Instant read = AsOfTime.read();
         Matcher path = PATH.matcher(page);
         if (read == null || !path.matches()) {
             return null;

@@ -9,7 +9,7 @@ import org.hito.audit.EntryCheck;
 import org.hito.audit.History.EntryRef;
 import org.hito.audit.HistoryEntry;
 import org.hito.audit.AuditLogVerifier.Flaw;
-import org.hito.platform.past.Past;
+import org.hito.platform.past.AsOfReader;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -18,11 +18,11 @@ import org.springframework.stereotype.Component;
 public class TamperedEntries {
 
     private final EntryCheck check;
-    private final Past past;
+    private final AsOfReader asOfReader;
 
-    TamperedEntries(EntryCheck check, Past past) {
+    TamperedEntries(EntryCheck check, AsOfReader asOfReader) {
         this.check = check;
-        this.past = past;
+        this.asOfReader = asOfReader;
     }
 
     /** Returns the flaw of each affected line, including lines that combine several entries. */
@@ -46,12 +46,12 @@ public class TamperedEntries {
 
     /** Returns the numbers of the entries that record which values of this entry were erased, and why. */
     public List<Long> erasures(HistoryEntry entry) {
-        return past.now(() -> check.erasures(new EntryRef(entry.stream(), entry.seq())));
+        return asOfReader.now(() -> check.erasures(new EntryRef(entry.stream(), entry.seq())));
     }
 
     /** Always checks against the present, because the entry that records an erasure may be later than the as-of date. */
     Map<EntryRef, Flaw> flaws(Collection<EntryRef> places) {
-        return past.now(() -> check.flaws(places));
+        return asOfReader.now(() -> check.flaws(places));
     }
 
     private static Stream<EntryRef> places(HistoryLine line) {

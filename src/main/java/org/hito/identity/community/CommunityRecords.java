@@ -16,7 +16,7 @@ import org.hito.audit.record.Baseline;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.RecordedBaselines;
-import org.hito.platform.PastMoment;
+import org.hito.platform.AsOfTime;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -87,7 +87,7 @@ class CommunityRecords implements RecordDeclaration {
      * without the row.
      */
     private static Match match() {
-        return PastMoment.read() == null ? Match.LAST : Match.COPY;
+        return AsOfTime.read() == null ? Match.LAST : Match.COPY;
     }
 
     private Baseline baseline(String setting) {

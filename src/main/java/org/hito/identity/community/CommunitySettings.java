@@ -2,7 +2,7 @@ package org.hito.identity.community;
 
 import java.util.Optional;
 import org.hito.platform.CommunityProfile;
-import org.hito.platform.ReadOnce;
+import org.hito.platform.RequestCache;
 import org.springframework.stereotype.Component;
 
 /** Gives modules the current values of community settings. */
@@ -25,7 +25,7 @@ public class CommunitySettings {
 
     /** The stored value of a setting, without its default. */
     public Optional<String> stored(String setting) {
-        return ReadOnce.read(new CacheKey(setting), () -> table.find(setting)).map(SettingTable.StoredSetting::value);
+        return RequestCache.read(new CacheKey(setting), () -> table.find(setting)).map(SettingTable.StoredSetting::value);
     }
 
     /** The value from the in-memory cache, for frequent reads. Other instances see a change within seconds. */
@@ -34,6 +34,6 @@ public class CommunitySettings {
     }
 
     Optional<SettingTable.StoredSetting> decided(CommunitySetting setting) {
-        return ReadOnce.read(new CacheKey(setting.name()), () -> table.find(setting.name()));
+        return RequestCache.read(new CacheKey(setting.name()), () -> table.find(setting.name()));
     }
 }

@@ -3,7 +3,7 @@ package org.hito.identity.community;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.hito.platform.BadInput;
-import org.hito.platform.UnseenCharacters;
+import org.hito.platform.InvisibleCharacters;
 
 /** A community setting that is typed in rather than chosen from a list. */
 public record TextSetting(String name, Part part, Kind kind, String configured, UnaryOperator<String> reader)
@@ -12,7 +12,7 @@ public record TextSetting(String name, Part part, Kind kind, String configured, 
     /** One line of text. */
     static String line(String typed, int shortest, int longest) {
         String line = typed.replaceAll("\\s+", " ");
-        if (line.length() < shortest || line.length() > longest || UnseenCharacters.inLine(line)) {
+        if (line.length() < shortest || line.length() > longest || InvisibleCharacters.hasForbiddenInLine(line)) {
             throw new BadInput("problem.setting-text", shortest, longest);
         }
         return line;

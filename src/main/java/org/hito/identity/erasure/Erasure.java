@@ -20,7 +20,7 @@ import org.hito.identity.erasure.ErasablePeople.PersonIdentifiers;
 import org.hito.identity.erasure.ErasableTermSelector.Verdict;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.NotFound;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -218,7 +218,7 @@ public class Erasure {
     private void requireNoHold(PersonIdentifiers personIdentifiers) {
         List<RetentionHold> found = holds.on(personIdentifiers.own());
         if (!found.isEmpty()) {
-            throw new StateMoved("problem.erasure-on-hold", found.get(0).grounds());
+            throw new StateConflict("problem.erasure-on-hold", found.get(0).grounds());
         }
     }
 

@@ -7,8 +7,8 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import org.hito.platform.Actor;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.ActingUser;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.NotFound;
 import org.hito.platform.ProblemException;
 import org.jspecify.annotations.Nullable;
@@ -50,15 +50,15 @@ public class ErasureHistory {
     private final JdbcClient jdbc;
     private final ErasureLog log;
     private final Erasure erasure;
-    private final CurrentActor actor;
+    private final CurrentUser currentUser;
     private final TransactionTemplate transaction;
 
     ErasureHistory(
-            JdbcClient jdbc, ErasureLog log, Erasure erasure, CurrentActor actor, TransactionTemplate transaction) {
+            JdbcClient jdbc, ErasureLog log, Erasure erasure, CurrentUser currentUser, TransactionTemplate transaction) {
         this.jdbc = jdbc;
         this.log = log;
         this.erasure = erasure;
-        this.actor = actor;
+        this.currentUser = currentUser;
         this.transaction = transaction;
     }
 
@@ -119,8 +119,8 @@ public class ErasureHistory {
      * others have nothing to erase or are blocked by a hold.
      */
     public List<ErasureEntry> repeat() {
-        return actor.as(
-                Actor.PROCESS, () -> lost().stream().filter(this::repeated).toList());
+        return currentUser.as(
+                ActingUser.PROCESS, () -> lost().stream().filter(this::repeated).toList());
     }
 
     private boolean repeated(ErasureEntry lost) {

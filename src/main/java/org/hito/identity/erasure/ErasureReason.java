@@ -1,7 +1,7 @@
 package org.hito.identity.erasure;
 
 import org.hito.platform.BadInput;
-import org.hito.platform.StoredWord;
+import org.hito.platform.StoredEnum;
 import org.jspecify.annotations.Nullable;
 
 /** The reason for an erasure. The label is {@code keeping.ground.<NAME>}. */
@@ -21,7 +21,7 @@ public enum ErasureReason {
     public static ErasureReason of(@Nullable String name) {
         return name == null
                 ? REQUEST
-                : StoredWord.known(ErasureReason.class, name)
+                : StoredEnum.find(ErasureReason.class, name)
                         .orElseThrow(() -> new BadInput("problem.erasure-without-ground"));
     }
 

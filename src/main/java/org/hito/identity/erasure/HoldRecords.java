@@ -17,7 +17,7 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Summary;
 import org.hito.audit.record.AuditedRows;
-import org.hito.platform.PastMoment;
+import org.hito.platform.AsOfTime;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -87,7 +87,7 @@ class HoldRecords implements RecordDeclaration {
     }
 
     private Optional<Summary> summary(String page) {
-        return PastMoment.read() == null
+        return AsOfTime.read() == null
                         && (page.equals(ALL) || ERASURE.thing(page).isPresent())
                 ? Optional.of(new Summary(AuditStream.SYSTEM, Set.of(HOLD)))
                 : Optional.empty();

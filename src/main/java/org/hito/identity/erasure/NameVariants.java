@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 
 /** Derives the short forms of a person's name: two or more words of the full name, in their order. */
 final class NameVariants {
@@ -61,15 +61,15 @@ final class NameVariants {
                                 .mapToObj(parts::get)
                                 .collect(Collectors.joining(" "))),
                         chosen < 1 << given))
-                .forEach(it -> forms.putIfAbsent(PlainName.of(it.words), it));
-        forms.remove(PlainName.of(name));
+                .forEach(it -> forms.putIfAbsent(NameNormaliser.of(it.words), it));
+        forms.remove(NameNormaliser.of(name));
         return List.copyOf(forms.values());
     }
 
     /** Whether the words could refer to a person with that name, which contains them in the same order. */
     static boolean fits(String words, String name) {
-        List<String> rest = Arrays.asList(PlainName.of(name).split(" "));
-        for (String word : PlainName.of(words).split(" ")) {
+        List<String> rest = Arrays.asList(NameNormaliser.of(name).split(" "));
+        for (String word : NameNormaliser.of(words).split(" ")) {
             int at = rest.indexOf(word);
             if (at < 0) {
                 return false;
@@ -84,9 +84,9 @@ final class NameVariants {
         List<String> parts = new ArrayList<>();
         String joining = "";
         for (String word : name.strip().split("[\\s\u00a0\\p{Pd}]+")) {
-            if (JOINING.contains(PlainName.of(word))) {
+            if (JOINING.contains(NameNormaliser.of(word))) {
                 joining += word + " ";
-            } else if (PlainName.of(word).length() > 1 && !word.endsWith(".")) {
+            } else if (NameNormaliser.of(word).length() > 1 && !word.endsWith(".")) {
                 parts.add(joining + word);
                 joining = "";
             }
@@ -95,12 +95,12 @@ final class NameVariants {
     }
 
     private static boolean isGivenName(String part) {
-        return GIVEN.contains(PlainName.of(part.substring(part.lastIndexOf(' ') + 1)));
+        return GIVEN.contains(NameNormaliser.of(part.substring(part.lastIndexOf(' ') + 1)));
     }
 
     private static String withoutJoining(String form) {
         String rest = form;
-        while (JOINING.contains(PlainName.of(rest.substring(0, Math.max(0, rest.indexOf(' ')))))) {
+        while (JOINING.contains(NameNormaliser.of(rest.substring(0, Math.max(0, rest.indexOf(' ')))))) {
             rest = rest.substring(rest.indexOf(' ') + 1);
         }
         return rest;

@@ -12,7 +12,7 @@ import org.hito.identity.People;
 import org.hito.platform.BadInput;
 import org.hito.platform.NotFound;
 import org.hito.platform.Rows;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -93,7 +93,7 @@ public class RetentionHolds {
                 .update();
         if (lifted == 0) {
             boolean known = all().stream().anyMatch(it -> it.id().equals(id));
-            throw known ? StateMoved.slip("problem.hold-lifted") : new NotFound("problem.hold-not-found");
+            throw known ? StateConflict.harmless("problem.hold-lifted") : new NotFound("problem.hold-not-found");
         }
         auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "keeping.hold-lifted")
                 .with("hold", id.toString())

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.hito.identity.PersonRules;
 import org.hito.identity.Role;
 import org.hito.identity.SeatsToFill;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -35,7 +35,7 @@ public class InvitationRules {
     /** Includes closed accounts, so that an exported list of people invites nobody again. */
     public Set<String> accountNames() {
         return jdbc.sql("SELECT display_name FROM person")
-                .query((row, n) -> PlainName.of(row.getString(1)))
+                .query((row, n) -> NameNormaliser.of(row.getString(1)))
                 .set();
     }
 

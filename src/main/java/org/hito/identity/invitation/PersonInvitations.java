@@ -23,7 +23,7 @@ import org.hito.identity.SecretToken;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
 import org.hito.platform.Secret;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.platform.list.ListSource;
 import org.hito.platform.list.SqlSource;
 import org.jspecify.annotations.Nullable;
@@ -154,7 +154,7 @@ public class PersonInvitations {
     Invitation open(UUID person) {
         Invitation invitation = table.of(person).orElseThrow(() -> new NotFound("problem.invitation-not-found"));
         if (!invitation.open()) {
-            throw StateMoved.slip("problem.invitation-taken-up");
+            throw StateConflict.harmless("problem.invitation-taken-up");
         }
         return invitation;
     }

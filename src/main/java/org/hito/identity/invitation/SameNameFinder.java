@@ -6,7 +6,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 import org.springframework.stereotype.Component;
 
 /** Finds an existing user with the same name as a person invited without a mail address, to prevent duplicate accounts. */
@@ -20,13 +20,13 @@ public class SameNameFinder {
     }
 
     public Optional<PersonView> of(String displayName) {
-        return Optional.ofNullable(all().get(PlainName.of(displayName)));
+        return Optional.ofNullable(all().get(NameNormaliser.of(displayName)));
     }
 
     /** Enabled users by their normalised names. */
     private Map<String, PersonView> all() {
         return people.enabled().stream()
                 .collect(Collectors.toMap(
-                        it -> PlainName.of(it.displayName()), Function.identity(), (first, second) -> first));
+                        it -> NameNormaliser.of(it.displayName()), Function.identity(), (first, second) -> first));
     }
 }

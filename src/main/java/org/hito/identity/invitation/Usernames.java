@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -48,7 +48,7 @@ class Usernames {
 
     /** The first name and one surname. In a name of four or more words, that is the second to last. */
     private static String shortName(String displayName) {
-        List<String> words = Arrays.stream(PlainName.of(displayName).split(" "))
+        List<String> words = Arrays.stream(NameNormaliser.of(displayName).split(" "))
                 .filter(it -> !PARTICLES.contains(it))
                 .toList();
         return words.size() < 2

@@ -12,7 +12,7 @@ import org.hito.identity.PersonId;
 import org.hito.identity.Role;
 import org.hito.identity.SeatsToFill;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.http.HttpStatus;
 
@@ -61,7 +61,7 @@ public class WithdrawPersonInvitation implements ButtonCommand<PersonId, None> {
         UUID person = id.value();
         Invitation invitation = invitations.open(person);
         if (invitation.state() == Invitation.State.WITHDRAWN) {
-            throw StateMoved.slip("problem.invitation-withdrawn");
+            throw StateConflict.harmless("problem.invitation-withdrawn");
         }
         table.markWithdrawn(person);
         seats.forEach(it -> it.vacate(person));

@@ -16,11 +16,11 @@ import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.identity.SeatsOfPerson;
 import org.hito.identity.SecondFactor;
-import org.hito.platform.Actor;
+import org.hito.platform.ActingUser;
 import org.hito.platform.BadInput;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.NotFound;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.security.web.webauthn.api.AuthenticatorAssertionResponse;
 import org.springframework.security.web.webauthn.api.AuthenticatorAttestationResponse;
@@ -45,7 +45,7 @@ public class Passkeys implements SecondFactor, IdentityCheckSource {
     private final PasskeyRule rule;
     private final People people;
     private final ObjectProvider<SeatsOfPerson> seats;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final AuditLog auditLog;
     private final NewCredentials credentials;
 
@@ -55,7 +55,7 @@ public class Passkeys implements SecondFactor, IdentityCheckSource {
             PasskeyRule rule,
             People people,
             ObjectProvider<SeatsOfPerson> seats,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             AuditLog auditLog,
             NewCredentials credentials) {
         this.table = table;
@@ -63,7 +63,7 @@ public class Passkeys implements SecondFactor, IdentityCheckSource {
         this.rule = rule;
         this.people = people;
         this.seats = seats;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.auditLog = auditLog;
         this.credentials = credentials;
     }
@@ -124,7 +124,7 @@ public class Passkeys implements SecondFactor, IdentityCheckSource {
         mustBeOffered();
         boolean made = webAuthnCeremony.register(asked, answer, checked(label), passkeyOrigin);
         if (made) {
-            currentActor.as(Actor.person(person.id()), () -> {
+            currentUser.as(ActingUser.person(person.id()), () -> {
                 auditLog.record(entry("identity.passkey-added", person));
                 credentials.announce(person.id(), "identity.passkey.letter", checked(label), PAGE);
                 return person;
@@ -158,7 +158,7 @@ public class Passkeys implements SecondFactor, IdentityCheckSource {
             throw new NotFound("problem.passkey-not-found");
         }
         if (mine.size() == 1 && requiredForCurrentUser()) {
-            throw new StateMoved("problem.passkey-last");
+            throw new StateConflict("problem.passkey-last");
         }
         table.remove(me.id(), id);
         auditLog.record(entry("identity.passkey-removed", me));

@@ -12,7 +12,7 @@ import org.hito.identity.Role;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.springframework.http.HttpStatus;
 
 /** Removes all passkeys of a person who has lost their device. Another administrator must do it. */
@@ -47,7 +47,7 @@ public class ResetPasskeys implements ButtonCommand<PersonId, None> {
     public None execute(PersonId id) {
         PersonView person = people.find(id.value()).orElseThrow(() -> new NotFound("problem.person-not-found"));
         if (table.of(person.id()).isEmpty()) {
-            throw new StateMoved("problem.passkeys-none");
+            throw new StateConflict("problem.passkeys-none");
         }
         table.remove(person.id(), null);
         auditLog.record(Passkeys.entry("identity.passkeys-taken", person));

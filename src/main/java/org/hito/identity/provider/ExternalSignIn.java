@@ -11,10 +11,10 @@ import org.hito.identity.People;
 import org.hito.identity.AccountProvisioning;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
-import org.hito.platform.Actor;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.ActingUser;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.NotFound;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.ApplicationEventPublisher;
@@ -36,7 +36,7 @@ public class ExternalSignIn {
     private final Newcomers newcomers;
     private final IdentityProviders identityProviders;
     private final People people;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final AuditLog auditLog;
     private final ApplicationEventPublisher events;
     private final NewCredentials credentials;
@@ -48,7 +48,7 @@ public class ExternalSignIn {
             Newcomers newcomers,
             IdentityProviders identityProviders,
             People people,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             AuditLog auditLog,
             ApplicationEventPublisher events,
             NewCredentials credentials) {
@@ -58,7 +58,7 @@ public class ExternalSignIn {
         this.newcomers = newcomers;
         this.identityProviders = identityProviders;
         this.people = people;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.auditLog = auditLog;
         this.events = events;
         this.credentials = credentials;
@@ -94,13 +94,13 @@ public class ExternalSignIn {
     public PersonView link(UUID person, VerifiedAccount account) {
         Optional<LinkedAccountTable.LinkedAccount> known = accounts.of(account);
         if (known.filter(it -> !it.person().equals(person)).isPresent()) {
-            throw new StateMoved("problem.account-of-another", account.label(), identityProviders.name(account.provider()));
+            throw new StateConflict("problem.account-of-another", account.label(), identityProviders.name(account.provider()));
         }
         if (known.isEmpty()) {
-            currentActor.as(Actor.person(person), () -> record("identity.account-joined", person, account.provider()));
+            currentUser.as(ActingUser.person(person), () -> record("identity.account-joined", person, account.provider()));
             newcomers.remove(account);
             // Somebody who accepts an invitation is not signed in yet, and has no other credential.
-            if (person.equals(currentActor.get().person())) {
+            if (person.equals(currentUser.get().person())) {
                 credentials.announce(
                         person, "identity.elsewhere.letter", identityProviders.name(account.provider()), MyAccounts.PAGE);
             }
@@ -132,7 +132,7 @@ public class ExternalSignIn {
         }
         Map<Role, String> before = accounts.roles(joined);
         Map<Role, String> now = rules.roles(account);
-        Map<Role, String> held = currentActor.as(Actor.PROCESS, () -> byRule.syncRoles(person, before, now));
+        Map<Role, String> held = currentUser.as(ActingUser.PROCESS, () -> byRule.syncRoles(person, before, now));
         if (!held.equals(before)) {
             accounts.storeRoles(joined, held);
         }

@@ -3,7 +3,7 @@ package org.hito.identity.provider;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -15,12 +15,12 @@ public class MyAccounts {
 
     private final LinkedAccountTable accounts;
     private final IdentityProviders identityProviders;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
 
-    MyAccounts(LinkedAccountTable accounts, IdentityProviders identityProviders, CurrentActor currentActor) {
+    MyAccounts(LinkedAccountTable accounts, IdentityProviders identityProviders, CurrentUser currentUser) {
         this.accounts = accounts;
         this.identityProviders = identityProviders;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
     }
 
     /**
@@ -30,7 +30,7 @@ public class MyAccounts {
     public record MyAccount(UUID id, String provider, String label, Instant joinedAt, @Nullable Instant lastAt) {}
 
     public List<MyAccount> mine() {
-        return accounts.of(currentActor.person()).stream()
+        return accounts.of(currentUser.person()).stream()
                 .map(it ->
                         new MyAccount(it.id(), identityProviders.name(it.provider()), it.label(), it.joinedAt(), it.lastAt()))
                 .toList();

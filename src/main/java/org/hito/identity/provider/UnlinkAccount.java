@@ -14,10 +14,10 @@ import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.identity.OpenToFirms;
 import org.hito.identity.AccountProvisioning;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.springframework.http.HttpStatus;
 
 /** Unlinks an account at an identity provider and removes the roles that came with it. The only way to sign in cannot be unlinked. */
@@ -36,15 +36,15 @@ public class UnlinkAccount implements ButtonCommand<UUID, None>, SubjectLoader<U
     private final LinkedAccountTable accounts;
     private final IdentityProviders identityProviders;
     private final AccountProvisioning byRule;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final AuditLog auditLog;
 
     UnlinkAccount(
-            LinkedAccountTable accounts, IdentityProviders identityProviders, AccountProvisioning byRule, CurrentActor currentActor, AuditLog auditLog) {
+            LinkedAccountTable accounts, IdentityProviders identityProviders, AccountProvisioning byRule, CurrentUser currentUser, AuditLog auditLog) {
         this.accounts = accounts;
         this.identityProviders = identityProviders;
         this.byRule = byRule;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.auditLog = auditLog;
     }
 
@@ -66,14 +66,14 @@ public class UnlinkAccount implements ButtonCommand<UUID, None>, SubjectLoader<U
 
     @Override
     public None execute(UUID id) {
-        UUID person = currentActor.person();
+        UUID person = currentUser.person();
         List<LinkedAccountTable.LinkedAccount> mine = accounts.of(person);
         LinkedAccountTable.LinkedAccount account = mine.stream()
                 .filter(it -> it.id().equals(id))
                 .findFirst()
                 .orElseThrow(() -> new NotFound("problem.account-not-found"));
         if (mine.size() == 1 && !byRule.hasPassword(person)) {
-            throw new StateMoved("problem.only-way-in");
+            throw new StateConflict("problem.only-way-in");
         }
         byRule.syncRoles(person, accounts.roles(id), Map.of());
         accounts.remove(id);

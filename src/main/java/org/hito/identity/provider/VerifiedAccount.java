@@ -2,7 +2,7 @@ package org.hito.identity.provider;
 
 import java.util.Map;
 import java.util.Optional;
-import org.hito.platform.UnseenCharacters;
+import org.hito.platform.InvisibleCharacters;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +25,7 @@ public record VerifiedAccount(String provider, String issuer, String subject, Ma
                 .orElse(subject);
         String plain = name.codePoints()
                 .limit(LONGEST_NAME)
-                .map(it -> UnseenCharacters.inLine(Character.toString(it)) ? ' ' : it)
+                .map(it -> InvisibleCharacters.hasForbiddenInLine(Character.toString(it)) ? ' ' : it)
                 .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
                 .toString()
                 .strip();

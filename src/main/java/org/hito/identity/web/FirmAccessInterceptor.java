@@ -6,10 +6,10 @@ import java.io.IOException;
 import org.hito.command.CommandHandler;
 import org.hito.identity.OpenToFirms;
 import org.hito.identity.People;
-import org.hito.platform.Actor;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.ActingUser;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.NotFound;
-import org.hito.platform.web.Paths;
+import org.hito.platform.web.RequestPaths;
 import org.springframework.boot.webmvc.error.ErrorController;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -26,11 +26,11 @@ class FirmAccessInterceptor implements HandlerInterceptor, WebMvcConfigurer {
 
     private static final String START = "/firm";
 
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final People people;
 
-    FirmAccessInterceptor(CurrentActor currentActor, People people) {
-        this.currentActor = currentActor;
+    FirmAccessInterceptor(CurrentUser currentUser, People people) {
+        this.currentUser = currentUser;
         this.people = people;
     }
 
@@ -45,7 +45,7 @@ class FirmAccessInterceptor implements HandlerInterceptor, WebMvcConfigurer {
         if (!(handler instanceof HandlerMethod method) || isOpen(method) || !isFirmAccount()) {
             return true;
         }
-        if (Paths.asked(request).equals(ReturnPath.HOME) && HttpMethod.GET.matches(request.getMethod())) {
+        if (RequestPaths.of(request).equals(ReturnPath.HOME) && HttpMethod.GET.matches(request.getMethod())) {
             response.sendRedirect(request.getContextPath() + START);
             return false;
         }
@@ -53,7 +53,7 @@ class FirmAccessInterceptor implements HandlerInterceptor, WebMvcConfigurer {
     }
 
     private boolean isFirmAccount() {
-        return currentActor.get().kind() == Actor.Kind.PERSON
+        return currentUser.get().kind() == ActingUser.Kind.PERSON
                 && people.current().organisation() != null;
     }
 

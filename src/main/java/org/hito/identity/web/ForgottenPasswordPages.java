@@ -8,7 +8,7 @@ import java.util.Objects;
 import org.hito.command.NotACommand;
 import org.hito.identity.ForgottenPassword;
 import org.hito.identity.OpenToFirms;
-import org.hito.platform.TooMany;
+import org.hito.platform.TooManyRequests;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
@@ -60,11 +60,11 @@ class ForgottenPasswordPages {
             forgotten.requestLink(who, ReturnPath.checked(to), request.getRemoteAddr());
             redirect.addFlashAttribute("asked", true);
             return "redirect:" + ReturnPath.leadingTo("/forgotten-password", to);
-        } catch (TooMany tooMany) {
+        } catch (TooManyRequests tooManyRequests) {
             response.setStatus(HttpStatus.TOO_MANY_REQUESTS.value());
-            response.setHeader(HttpHeaders.RETRY_AFTER, String.valueOf(tooMany.retryAfter()));
+            response.setHeader(HttpHeaders.RETRY_AFTER, String.valueOf(tooManyRequests.retryAfter()));
             model.addAttribute("error", "identity.sign-in.throttled");
-            model.addAttribute("wait", tooMany.retryAfter());
+            model.addAttribute("wait", tooManyRequests.retryAfter());
             return page(who, to, model);
         }
     }

@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.util.Optional;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.platform.web.LoggedPerson;
+import org.hito.platform.web.UserLogContext;
 import org.springframework.security.core.context.SecurityContext;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.web.filter.OncePerRequestFilter;
@@ -32,7 +32,7 @@ class FreshPersonFilter extends OncePerRequestFilter {
             Optional<PersonView> person = people.find(known.personId()).filter(PersonView::enabled);
             person.ifPresent(it -> {
                 context.setAuthentication(PersonAuthentication.forRequest(it, null));
-                LoggedPerson.is(it.username());
+                UserLogContext.put(it.username());
             });
             SecurityContextHolder.setContext(context);
             HttpSession session = request.getSession(false);

@@ -6,33 +6,33 @@ import java.util.stream.Stream;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.SeatsOfPerson;
-import org.hito.platform.Actor;
-import org.hito.platform.CurrentActor;
-import org.hito.platform.FramePerson;
+import org.hito.platform.ActingUser;
+import org.hito.platform.CurrentUser;
+import org.hito.platform.LayoutUserProvider;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 import org.springframework.util.function.SingletonSupplier;
 
 /** Provides the signed-in person for the header of every page. */
 @Component
-class PageHeaderPerson implements FramePerson {
+class PageHeaderPerson implements LayoutUserProvider {
 
     /** Displayed like a role, although no such role exists. */
     private static final String OF_FIRM = "FIRM";
 
     private final People people;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final SingletonSupplier<List<SeatsOfPerson>> seats;
 
-    PageHeaderPerson(People people, CurrentActor currentActor, ObjectProvider<SeatsOfPerson> seats) {
+    PageHeaderPerson(People people, CurrentUser currentUser, ObjectProvider<SeatsOfPerson> seats) {
         this.people = people;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.seats = SingletonSupplier.of(() -> seats.stream().toList());
     }
 
     @Override
     public Optional<Person> current() {
-        return currentActor.get().kind() == Actor.Kind.PERSON
+        return currentUser.get().kind() == ActingUser.Kind.PERSON
                 ? Optional.of(people.current()).map(this::named)
                 : Optional.empty();
     }

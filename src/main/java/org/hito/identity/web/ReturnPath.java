@@ -3,7 +3,7 @@ package org.hito.identity.web;
 import jakarta.servlet.http.HttpServletRequest;
 import java.net.URI;
 import java.net.URISyntaxException;
-import org.hito.platform.web.Paths;
+import org.hito.platform.web.RequestPaths;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
@@ -19,7 +19,7 @@ public final class ReturnPath {
     /** The requested path, with its query string. */
     static String requested(HttpServletRequest request) {
         String query = request.getQueryString();
-        return Paths.asked(request) + (query == null ? "" : "?" + query);
+        return RequestPaths.of(request) + (query == null ? "" : "?" + query);
     }
 
     /** The page from which a form was sent or a fragment was loaded. */

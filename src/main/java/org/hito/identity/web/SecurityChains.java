@@ -5,7 +5,7 @@ import org.hito.identity.SignInLinks;
 import org.hito.identity.Tokens;
 import org.hito.platform.NotFound;
 import org.hito.platform.NotSignedIn;
-import org.hito.platform.web.ProblemAnswers;
+import org.hito.platform.web.ProblemRenderer;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.annotation.Order;
@@ -101,7 +101,7 @@ class SecurityChains {
 
     @Bean
     @Order(2)
-    SecurityFilterChain api(HttpSecurity http, Tokens tokens, ControllerPathMatcher known, ProblemAnswers answers) {
+    SecurityFilterChain api(HttpSecurity http, Tokens tokens, ControllerPathMatcher known, ProblemRenderer answers) {
         return stateless(http.securityMatcher("/api", "/api/**"))
                 .headers(SecurityHeaders::write)
                 .addFilterBefore(new TokenFilter(tokens, answers), AnonymousAuthenticationFilter.class)
@@ -141,7 +141,7 @@ class SecurityChains {
             HttpSecurity http,
             People people,
             ControllerPathMatcher known,
-            ProblemAnswers answers,
+            ProblemRenderer answers,
             SecurityContextRepository contexts,
             CsrfTokenRepository csrfTokens) {
         XorCsrfTokenRequestAttributeHandler masked = new XorCsrfTokenRequestAttributeHandler();

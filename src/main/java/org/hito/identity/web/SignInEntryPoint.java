@@ -3,7 +3,7 @@ package org.hito.identity.web;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import org.hito.platform.web.ProblemAnswers;
+import org.hito.platform.web.ProblemRenderer;
 import org.springframework.http.HttpMethod;
 import org.springframework.security.core.AuthenticationException;
 import org.springframework.security.web.AuthenticationEntryPoint;
@@ -11,9 +11,9 @@ import org.springframework.security.web.AuthenticationEntryPoint;
 /** Redirects an anonymous user to the sign-in page, with the requested page in the URL. API clients get 401. */
 class SignInEntryPoint implements AuthenticationEntryPoint {
 
-    private final ProblemAnswers answers;
+    private final ProblemRenderer answers;
 
-    SignInEntryPoint(ProblemAnswers answers) {
+    SignInEntryPoint(ProblemRenderer answers) {
         this.answers = answers;
     }
 
@@ -25,7 +25,7 @@ class SignInEntryPoint implements AuthenticationEntryPoint {
             // A redirect would put the sign-in page into the fragment; this header makes htmx leave the page.
             response.setHeader("HX-Redirect", request.getContextPath() + signIn(ReturnPath.referring(request)));
             answers.send(refusal, request, response);
-        } else if (ProblemAnswers.asksForDocument(request)) {
+        } else if (ProblemRenderer.prefersJson(request)) {
             answers.send(refusal, request, response);
         } else {
             boolean reading = HttpMethod.GET.matches(request.getMethod());

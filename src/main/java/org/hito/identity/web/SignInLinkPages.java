@@ -8,7 +8,7 @@ import org.hito.identity.OpenToFirms;
 import org.hito.identity.PersonView;
 import org.hito.identity.SecretToken;
 import org.hito.identity.SignInLinks;
-import org.hito.platform.TooMany;
+import org.hito.platform.TooManyRequests;
 import org.hito.platform.Verbatim;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
@@ -71,10 +71,10 @@ class SignInLinkPages {
         String secret = SECRET.matcher(browser).matches() ? browser : SecretToken.random();
         try {
             links.request(username, secret, ReturnPath.checked(to), request.getRemoteAddr());
-        } catch (TooMany tooMany) {
-            response.setHeader(HttpHeaders.RETRY_AFTER, String.valueOf(tooMany.retryAfter()));
+        } catch (TooManyRequests tooManyRequests) {
+            response.setHeader(HttpHeaders.RETRY_AFTER, String.valueOf(tooManyRequests.retryAfter()));
             return error(to, HttpStatus.TOO_MANY_REQUESTS, "identity.sign-in.throttled")
-                    .addObject("wait", tooMany.retryAfter())
+                    .addObject("wait", tooManyRequests.retryAfter())
                     .addObject("username", username);
         }
         ResponseCookie cookie = ResponseCookie.from(COOKIE, secret)

@@ -13,7 +13,7 @@ import org.hito.identity.ExternalSignIns;
 import org.hito.identity.PersonView;
 import org.hito.identity.SignIn;
 import org.hito.identity.SignInLinks;
-import org.hito.platform.TooMany;
+import org.hito.platform.TooManyRequests;
 import org.hito.platform.Verbatim;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
@@ -86,10 +86,10 @@ class SignInPages {
             }
             response.setStatus(HttpStatus.UNAUTHORIZED.value());
             return page(to, username, "identity.sign-in.wrong", model);
-        } catch (TooMany tooMany) {
+        } catch (TooManyRequests tooManyRequests) {
             response.setStatus(HttpStatus.TOO_MANY_REQUESTS.value());
-            response.setHeader(HttpHeaders.RETRY_AFTER, String.valueOf(tooMany.retryAfter()));
-            model.addAttribute("wait", tooMany.retryAfter());
+            response.setHeader(HttpHeaders.RETRY_AFTER, String.valueOf(tooManyRequests.retryAfter()));
+            model.addAttribute("wait", tooManyRequests.retryAfter());
             return page(to, username, "identity.sign-in.throttled", model);
         }
     }

@@ -15,8 +15,8 @@ import org.hito.identity.Tokens;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.hito.platform.ProblemException;
-import org.hito.platform.web.LoggedPerson;
-import org.hito.platform.web.ProblemAnswers;
+import org.hito.platform.web.UserLogContext;
+import org.hito.platform.web.ProblemRenderer;
 import org.springframework.http.HttpHeaders;
 import org.springframework.security.core.context.SecurityContext;
 import org.springframework.security.core.context.SecurityContextHolder;
@@ -40,9 +40,9 @@ class TokenFilter extends OncePerRequestFilter {
     private static final String BEARER = "Bearer ";
 
     private final Tokens tokens;
-    private final ProblemAnswers answers;
+    private final ProblemRenderer answers;
 
-    TokenFilter(Tokens tokens, ProblemAnswers answers) {
+    TokenFilter(Tokens tokens, ProblemRenderer answers) {
         this.tokens = tokens;
         this.answers = answers;
     }
@@ -94,6 +94,6 @@ class TokenFilter extends OncePerRequestFilter {
         SecurityContext context = SecurityContextHolder.createEmptyContext();
         context.setAuthentication(authentication);
         SecurityContextHolder.setContext(context);
-        LoggedPerson.is(holder.person().username());
+        UserLogContext.put(holder.person().username());
     }
 }

@@ -10,10 +10,10 @@ import org.hito.document.DocumentView;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeLocks;
 import org.hito.initiative.Initiatives;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.springframework.stereotype.Component;
 
 /** Withdraws a file that was uploaded by mistake. Its content stays stored, so that the audit log can still be verified. */
@@ -28,7 +28,7 @@ public class DocumentWithdrawal implements Annullable<DocumentView> {
     private final Initiatives initiatives;
     private final InitiativeAccess access;
     private final InitiativeLocks locks;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
 
     DocumentWithdrawal(
             ReadDocument read,
@@ -36,13 +36,13 @@ public class DocumentWithdrawal implements Annullable<DocumentView> {
             Initiatives initiatives,
             InitiativeAccess access,
             InitiativeLocks locks,
-            CurrentActor currentActor) {
+            CurrentUser currentUser) {
         this.read = read;
         this.annulments = annulments;
         this.initiatives = initiatives;
         this.access = access;
         this.locks = locks;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
     }
 
     @Override
@@ -79,11 +79,11 @@ public class DocumentWithdrawal implements Annullable<DocumentView> {
     /** The initiative's status is no obstacle: a confidential file must not stay readable because work has stopped. */
     @Override
     public Permission permission(DocumentView document) {
-        boolean allowed = document.uploadedBy().equals(currentActor.person())
+        boolean allowed = document.uploadedBy().equals(currentUser.person())
                 || access.sight(initiatives.get(document.initiative())) == InitiativeAccess.Sight.TEAM;
         return Permission.granted()
                 .unless(!allowed, () -> new NotAllowed("problem.document-withdrawal-not-allowed"))
-                .unless(document.withdrawn(), () -> StateMoved.slip("problem.document-already-withdrawn"));
+                .unless(document.withdrawn(), () -> StateConflict.harmless("problem.document-already-withdrawn"));
     }
 
     @Override

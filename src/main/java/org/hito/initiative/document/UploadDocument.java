@@ -7,7 +7,7 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.NotAllowed;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.core.io.ByteArrayResource;
@@ -61,7 +61,7 @@ public class UploadDocument {
             throw new NotAllowed("problem.upload-not-allowed");
         }
         if (!initiative.status().open()) {
-            throw new StateMoved("problem.initiative-is.CLOSED");
+            throw new StateConflict("problem.initiative-is.CLOSED");
         }
         return store.add(initiativeId, fileName, content, form);
     }

@@ -29,7 +29,7 @@ import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Cursor;
 import org.hito.platform.PageOf;
-import org.hito.platform.ReadOnce;
+import org.hito.platform.RequestCache;
 import org.hito.platform.web.PublicUrl;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
@@ -83,7 +83,7 @@ public class TableReader {
     public PageOf<Map<String, @Nullable Object>> batch(
             LiveTables.Declared declared, @Nullable UUID initiative, @Nullable String after) {
         if (after != null) {
-            ReadOnce.clear();
+            RequestCache.clear();
         }
         return page(declared, initiative, after, BATCH_SIZE);
     }
@@ -124,7 +124,7 @@ public class TableReader {
         record ScopeOfRequest() {}
         LiveTable table = declared.table();
         List<LiveColumn> columns = table.columns();
-        UserScope scope = ReadOnce.read(new ScopeOfRequest(), this::scope);
+        UserScope scope = RequestCache.read(new ScopeOfRequest(), this::scope);
         String sql =
                 "SELECT %s, %s AS row_page, concat(%s) AS row_files, (%s) AS row_visible FROM %s WHERE (%s) AND (%s) LIMIT %s"
                         .formatted(

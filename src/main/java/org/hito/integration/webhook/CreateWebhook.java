@@ -12,7 +12,7 @@ import org.hito.command.InputCommand;
 import org.hito.command.None;
 import org.hito.integration.event.EventFeed;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -96,7 +96,7 @@ public class CreateWebhook implements InputCommand<None, CreateWebhook.WebhookRe
         WebhookSecret secret = WebhookSecret.generate(UUID.randomUUID());
         transaction.executeWithoutResult(status -> {
             if (table.all().size() >= MAX_WEBHOOKS) {
-                throw new StateMoved("problem.too-many-webhooks", MAX_WEBHOOKS);
+                throw new StateConflict("problem.too-many-webhooks", MAX_WEBHOOKS);
             }
             Webhook webhook = new Webhook(
                     secret.id(),

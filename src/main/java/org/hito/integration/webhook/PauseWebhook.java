@@ -5,7 +5,7 @@ import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.None;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 
 /** Stops sending. Events are still queued. */
 @CommandRoute(
@@ -28,7 +28,7 @@ public class PauseWebhook implements ButtonCommand<Webhook, None> {
 
     @Override
     public Permission permission(Webhook webhook) {
-        return webhooks.permission().unless(webhook.paused(), () -> StateMoved.slip("problem.webhook-paused"));
+        return webhooks.permission().unless(webhook.paused(), () -> StateConflict.harmless("problem.webhook-paused"));
     }
 
     @Override

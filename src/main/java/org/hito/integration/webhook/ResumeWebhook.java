@@ -5,7 +5,7 @@ import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.None;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 
 /** Ends a pause and sends all undelivered events. */
 @CommandRoute(
@@ -30,7 +30,7 @@ public class ResumeWebhook implements ButtonCommand<Webhook, None> {
 
     @Override
     public Permission permission(Webhook webhook) {
-        return webhooks.permission().unless(!webhook.paused(), () -> StateMoved.slip("problem.webhook-not-paused"));
+        return webhooks.permission().unless(!webhook.paused(), () -> StateConflict.harmless("problem.webhook-not-paused"));
     }
 
     @Override

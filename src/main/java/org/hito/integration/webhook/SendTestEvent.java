@@ -7,7 +7,7 @@ import org.hito.command.CommandRoute;
 import org.hito.command.Redirect;
 import org.hito.command.Target;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Sends a test message at once, even to a paused webhook, and waits for the result. */
@@ -52,7 +52,7 @@ public class SendTestEvent implements ButtonCommand<Webhook, WebhookDelivery> {
     public Permission permission(Webhook webhook) {
         return webhooks.permission()
                 .and(hold.permissionToSend())
-                .unless(!cipher.canRead(webhook), () -> StateMoved.slip("problem.webhook-key"));
+                .unless(!cipher.canRead(webhook), () -> StateConflict.harmless("problem.webhook-key"));
     }
 
     @Override

@@ -10,7 +10,7 @@ import org.hito.integration.event.CloudEvents;
 import org.hito.integration.event.Event;
 import org.hito.integration.event.EventTypes;
 import org.hito.platform.Ids;
-import org.hito.platform.web.Phrases;
+import org.hito.platform.web.MessageFormatter;
 import org.hito.platform.web.PublicUrl;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
@@ -29,7 +29,7 @@ class WebhookMessages {
     private final CloudEvents cloudEvents;
     private final EventTypes types;
     private final PublicUrl url;
-    private final Phrases phrases;
+    private final MessageFormatter messageFormatter;
     private final JsonMapper json;
     private final Clock clock;
     private final Initiatives initiatives;
@@ -38,14 +38,14 @@ class WebhookMessages {
             CloudEvents cloudEvents,
             EventTypes types,
             PublicUrl url,
-            Phrases phrases,
+            MessageFormatter messageFormatter,
             JsonMapper json,
             Clock clock,
             Initiatives initiatives) {
         this.cloudEvents = cloudEvents;
         this.types = types;
         this.url = url;
-        this.phrases = phrases;
+        this.messageFormatter = messageFormatter;
         this.json = json;
         this.clock = clock;
         this.initiatives = initiatives;
@@ -92,7 +92,7 @@ class WebhookMessages {
         card.putArray("actions")
                 .addObject()
                 .put("type", "Action.OpenUrl")
-                .put("title", phrases.say("webhooks.teams.open", Map.of()))
+                .put("title", messageFormatter.format("webhooks.teams.open", Map.of()))
                 .put("url", url.of(event.path()));
         return json.writeValueAsString(message);
     }

@@ -11,7 +11,7 @@ import org.hito.council.item.Question;
 import org.hito.modelling.comparison.FileChanges;
 import org.hito.modelling.comparison.ReleaseComparison;
 import org.hito.modelling.release.ModelRelease;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -30,12 +30,12 @@ class ReleaseQuestion implements TitleTemplates {
     private static final String EFFECT = "model-vote.item.effect";
 
     private final ReleaseComparison comparison;
-    private final CurrentActor actor;
+    private final CurrentUser currentUser;
     private final MessageSource messages;
 
-    ReleaseQuestion(ReleaseComparison comparison, CurrentActor actor, MessageSource messages) {
+    ReleaseQuestion(ReleaseComparison comparison, CurrentUser currentUser, MessageSource messages) {
         this.comparison = comparison;
-        this.actor = actor;
+        this.currentUser = currentUser;
         this.messages = messages;
     }
 
@@ -66,7 +66,7 @@ class ReleaseQuestion implements TitleTemplates {
                 String.join("\n", lines),
                 List.of(ReleaseVoteDocument.of(release, text(PAPER, number))),
                 List.of(),
-                actor.person());
+                currentUser.person());
     }
 
     @Override

@@ -13,9 +13,9 @@ import org.hito.modelling.comparison.ReleaseComparison;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ModelReleases;
 import org.hito.modelling.release.ReleaseStatus;
-import org.hito.platform.Doubts;
+import org.hito.platform.PlausibilityWarnings;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 
 /** Freezes a draft and opens a written vote of the community's promoter council on it. */
 @CommandRoute(
@@ -38,7 +38,7 @@ public class SubmitRelease implements InputCommand<ModelRelease, ReasonRequest, 
     private final PutToVote putToVote;
     private final RoundList rounds;
     private final ReleaseComparison comparison;
-    private final Doubts doubts;
+    private final PlausibilityWarnings plausibilityWarnings;
 
     SubmitRelease(
             ModelReleases releases,
@@ -47,14 +47,14 @@ public class SubmitRelease implements InputCommand<ModelRelease, ReasonRequest, 
             PutToVote putToVote,
             RoundList rounds,
             ReleaseComparison comparison,
-            Doubts doubts) {
+            PlausibilityWarnings plausibilityWarnings) {
         this.releases = releases;
         this.question = question;
         this.bodies = bodies;
         this.putToVote = putToVote;
         this.rounds = rounds;
         this.comparison = comparison;
-        this.doubts = doubts;
+        this.plausibilityWarnings = plausibilityWarnings;
     }
 
     @Override
@@ -72,11 +72,11 @@ public class SubmitRelease implements InputCommand<ModelRelease, ReasonRequest, 
         String reasons = check.optionalGrounds(input.grounds());
         check.validate();
         if (comparison.isUnchanged(release)) {
-            doubts.raise("RELEASE_UNCHANGED");
+            plausibilityWarnings.raise("RELEASE_UNCHANGED");
         }
         UUID council = bodies.communityCouncil()
                 .filter(bodies::canDecide)
-                .orElseThrow(() -> new StateMoved("problem.model-vote-no-council"));
+                .orElseThrow(() -> new StateConflict("problem.model-vote-no-council"));
         UUID item = putToVote.execute(question.about(release, council, reasons));
         ModelRelease submitted = releases.submit(release.id(), item);
         return new SubmittedRelease(

@@ -16,7 +16,7 @@ import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ModelReleases;
 import org.hito.modelling.release.ReleaseStatus;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 
 /** Ends the written vote on a release without a decision. Ballots that were cast stay on record. */
 @CommandRoute(
@@ -58,7 +58,7 @@ public class WithdrawRelease
         return people.permission(Role.ADMINISTRATOR)
                 .unless(
                         release.status() != ReleaseStatus.SUBMITTED,
-                        () -> new StateMoved("problem.model-release-status"));
+                        () -> new StateConflict("problem.model-release-status"));
     }
 
     @Override
@@ -67,7 +67,7 @@ public class WithdrawRelease
         return Permission.granted()
                 .unless(
                         item == null || !rounds.canBeTakenBack(item),
-                        () -> new StateMoved("problem.model-vote-not-open"));
+                        () -> new StateConflict("problem.model-vote-not-open"));
     }
 
     @Override

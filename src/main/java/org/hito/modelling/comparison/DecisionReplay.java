@@ -17,7 +17,7 @@ import org.hito.modelling.comparison.RecordedEvaluations.Recorded;
 import org.hito.modelling.comparison.TableImpact.ReplayedCase;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ModelReleases;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.hito.workflow.engine.DecisionTrial;
 import org.hito.workflow.region.ModelFiles;
 import org.springframework.stereotype.Component;
@@ -51,7 +51,7 @@ public class DecisionReplay {
     private final RecordedEvaluations evaluations;
     private final InitiativeHistory history;
     private final Initiatives initiatives;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
 
     DecisionReplay(
             ModelReleases releases,
@@ -59,13 +59,13 @@ public class DecisionReplay {
             RecordedEvaluations evaluations,
             InitiativeHistory history,
             Initiatives initiatives,
-            Moments moments) {
+            DateFormatter dateFormatter) {
         this.releases = releases;
         this.comparison = comparison;
         this.evaluations = evaluations;
         this.history = history;
         this.initiatives = initiatives;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
     }
 
     /** Empty unless the release is pending and has passed the check. Only cases whose audit entry the user may read are listed. */
@@ -127,7 +127,7 @@ public class DecisionReplay {
             if (entry != null && cases.size() < MAX_SHOWN) {
                 cases.add(new ReplayedCase(
                         names.getOrDefault(initiative(entry.entry()), ""),
-                        moments.date(entry.entry().at()),
+                        dateFormatter.date(entry.entry().at()),
                         entry.sentence(),
                         entry.path(),
                         table.describe(without(replay.before, replay.after.orElse(List.of()))),

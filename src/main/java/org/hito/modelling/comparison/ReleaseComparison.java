@@ -10,7 +10,7 @@ import org.hito.modelling.release.ActivationWarnings;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ModelReleases;
 import org.hito.modelling.release.ReleaseStatus;
-import org.hito.platform.web.AllTexts;
+import org.hito.platform.web.SearchableMessageSource;
 import org.hito.workflow.assignment.Assignees;
 import org.hito.workflow.engine.ShippedModels;
 import org.hito.workflow.region.RegionModels;
@@ -26,14 +26,14 @@ public class ReleaseComparison implements ActivationWarnings {
     private static final int CACHED_TRANSLATIONS = 16;
 
     private final ModelReleases releases;
-    private final AllTexts messages;
+    private final SearchableMessageSource messages;
     private final Assignees assignees;
 
     /** Finding a release's English texts parses all its models. */
     private final ConcurrentLruCache<ModelRelease, Map<String, String>> english =
             new ConcurrentLruCache<>(CACHED_TRANSLATIONS, this::readEnglish);
 
-    ReleaseComparison(ModelReleases releases, AllTexts messages, Assignees assignees) {
+    ReleaseComparison(ModelReleases releases, SearchableMessageSource messages, Assignees assignees) {
         this.releases = releases;
         this.messages = messages;
         this.assignees = assignees;

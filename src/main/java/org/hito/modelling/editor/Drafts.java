@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ModelReleases;
 import org.hito.platform.NotFound;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.engine.ModelChecks;
 import org.hito.workflow.region.ModelFault;
 import org.springframework.stereotype.Component;
@@ -47,7 +47,7 @@ class Drafts {
     /** Rejects a change to a file that was saved after the user opened it. Changes to other files do not conflict. */
     void requireVersion(DraftFile file, String version) {
         if (!texts.version(file).equals(version)) {
-            throw StateMoved.slip("problem.model-release-changed");
+            throw StateConflict.harmless("problem.model-release-changed");
         }
     }
 

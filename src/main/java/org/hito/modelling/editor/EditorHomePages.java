@@ -14,7 +14,7 @@ import org.hito.command.NotACommand;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ModelReleases;
 import org.hito.platform.BadInput;
-import org.hito.platform.UnseenCharacters;
+import org.hito.platform.InvisibleCharacters;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -84,7 +84,7 @@ class EditorHomePages {
             throws IOException {
         ModelRelease release = drafts.editable(id);
         DraftFile process = drafts.file(release, file);
-        if (title.isBlank() || title.length() > MAX_TITLE || UnseenCharacters.inLine(title)) {
+        if (title.isBlank() || title.length() > MAX_TITLE || InvisibleCharacters.hasForbiddenInLine(title)) {
             throw new BadInput("problem.model-editor-title", MAX_TITLE);
         }
         String fileId = process.freeFileId(title);

@@ -17,7 +17,7 @@ import org.hito.modelling.comparison.ReleaseComparison;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ModelReleases;
 import org.hito.platform.NotFound;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.region.ModelFault;
 import org.hito.workflow.task.TypedForm;
 import org.springframework.context.MessageSource;
@@ -180,7 +180,7 @@ class GuidedChangePages {
                 errors = answers.errors();
                 response.setStatus(HttpStatus.UNPROCESSABLE_CONTENT.value());
             }
-        } catch (StateMoved stale) {
+        } catch (StateConflict stale) {
             model.addAttribute("stale", true);
             response.setStatus(stale.status().value());
         }

@@ -5,7 +5,7 @@ import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.hito.platform.SearchWords;
+import org.hito.platform.SearchPatterns;
 import org.springframework.util.StringUtils;
 
 /** Derives ids and keys from the names that users type. */
@@ -34,7 +34,7 @@ final class Identifiers {
     }
 
     private static List<String> words(String name) {
-        List<String> words = WORD.matcher(SearchWords.whole(name))
+        List<String> words = WORD.matcher(SearchPatterns.plainFullText(name))
                 .results()
                 .map(MatchResult::group)
                 .limit(MAX_WORDS)

@@ -1,7 +1,7 @@
 package org.hito.modelling.migration;
 
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 
 /**
  * How many initiatives of a bulk migration are in each {@link BulkItem.State state}. All are zero before the first rehearsal.
@@ -17,6 +17,6 @@ public record BulkProgress(int pending, int ready, int queued, int migrated, int
     }
 
     Permission idle() {
-        return Permission.granted().unless(waiting() > 0, () -> StateMoved.slip("problem.migration.running"));
+        return Permission.granted().unless(waiting() > 0, () -> StateConflict.harmless("problem.migration.running"));
     }
 }

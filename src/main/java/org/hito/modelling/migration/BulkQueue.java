@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.platform.Cursor;
 import org.hito.platform.PageOf;
-import org.hito.platform.ReadOnce;
+import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
 import org.hito.workflow.migration.MigrationChange;
 import org.hito.workflow.migration.SkippedSteps;
@@ -46,7 +46,7 @@ public class BulkQueue {
     }
 
     public BulkProgress progress(UUID source) {
-        return ReadOnce.read(new ProgressOf(source), () -> jdbc.sql(
+        return RequestCache.read(new ProgressOf(source), () -> jdbc.sql(
                         """
                         SELECT count(*) FILTER (WHERE state = 'PENDING')::int AS pending, count(*) FILTER (WHERE state = 'READY')::int AS ready,
                           count(*) FILTER (WHERE state = 'QUEUED')::int AS queued, count(*) FILTER (WHERE state = 'MIGRATED')::int AS migrated,

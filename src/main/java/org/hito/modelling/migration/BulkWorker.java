@@ -2,10 +2,10 @@ package org.hito.modelling.migration;
 
 import java.util.Locale;
 import java.util.Objects;
-import org.hito.platform.Actor;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.ActingUser;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.ProblemException;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -22,13 +22,13 @@ class BulkWorker {
 
     private final BulkQueue queue;
     private final Migrations migrations;
-    private final CurrentActor actor;
+    private final CurrentUser currentUser;
     private final TransactionTemplate transaction;
 
-    BulkWorker(BulkQueue queue, Migrations migrations, CurrentActor actor, TransactionTemplate transaction) {
+    BulkWorker(BulkQueue queue, Migrations migrations, CurrentUser currentUser, TransactionTemplate transaction) {
         this.queue = queue;
         this.migrations = migrations;
-        this.actor = actor;
+        this.currentUser = currentUser;
         this.transaction = transaction;
     }
 
@@ -42,8 +42,8 @@ class BulkWorker {
     private void attempt(BulkQueue.Job job) {
         LocaleContextHolder.setLocale(Locale.forLanguageTag(job.language()));
         try {
-            actor.as(
-                    Actor.person(job.person()),
+            currentUser.as(
+                    ActingUser.person(job.person()),
                     () -> job.state() == BulkItem.State.PENDING ? rehearse(job) : migrate(job));
         } catch (ProblemException obstacle) {
             block(job, obstacle);
@@ -52,7 +52,7 @@ class BulkWorker {
             if (job.failures() < RETRIES) {
                 queue.retryLater(job);
             } else {
-                block(job, new StateMoved("problem.migration.failed"));
+                block(job, new StateConflict("problem.migration.failed"));
             }
         } finally {
             LocaleContextHolder.resetLocaleContext();

@@ -9,7 +9,7 @@ import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ModelReleases;
 import org.hito.modelling.release.ReleaseStatus;
 import org.hito.platform.ProblemException;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.engine.Deployments;
 import org.hito.workflow.migration.InitiativeMigrator;
 import org.hito.workflow.migration.MigrationBlocked;
@@ -78,7 +78,7 @@ class Migrations {
             return report;
         }
         if (fingerprint != null && !fingerprint.equals(report.fingerprint())) {
-            throw StateMoved.slip("problem.migration.changed");
+            throw StateConflict.harmless("problem.migration.changed");
         }
         auditLog.record(MigrationEvents.entry(AuditStream.initiative(initiative), MigrationEvents.MIGRATED, target)
                 .with("grounds", grounds)
@@ -98,7 +98,7 @@ class Migrations {
         deployments.lock();
         ModelRelease release = releases.get(id);
         if (release.status() != ReleaseStatus.ACTIVE) {
-            throw StateMoved.slip("problem.migration.not-active");
+            throw StateConflict.harmless("problem.migration.not-active");
         }
         return release;
     }

@@ -12,7 +12,7 @@ import org.hito.identity.Role;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ModelReleases;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.migration.SkippedSteps;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
@@ -53,7 +53,7 @@ public class StartBulkMigration
     @Override
     public Permission precondition(ModelRelease source) {
         BulkProgress progress = queue.progress(source.id());
-        return progress.idle().unless(progress.ready() == 0, () -> StateMoved.slip("problem.migration.not-rehearsed"));
+        return progress.idle().unless(progress.ready() == 0, () -> StateConflict.harmless("problem.migration.not-rehearsed"));
     }
 
     @Override
@@ -68,7 +68,7 @@ public class StartBulkMigration
                 grounds,
                 people.current().id());
         if (count == 0) {
-            throw StateMoved.slip("problem.migration.not-active");
+            throw StateConflict.harmless("problem.migration.not-active");
         }
         auditLog.record(MigrationEvents.entry(AuditStream.SYSTEM, MigrationEvents.BULK_STARTED, source)
                 .with("count", count)

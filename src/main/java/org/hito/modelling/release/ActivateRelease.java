@@ -9,7 +9,7 @@ import org.hito.command.Irreversible;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.engine.ModelDeployment;
 
 /** Makes a release the one that new processes follow. Going back to a release that was active before needs no vote. */
@@ -53,7 +53,7 @@ public class ActivateRelease implements ButtonCommand<ModelRelease, ModelRelease
         boolean awaitsApproval = release.status() == ReleaseStatus.SUBMITTED
                 || (release.status() == ReleaseStatus.DRAFT && approval.isVoteRequired());
         return people.permission(Role.ADMINISTRATOR)
-                .unless(awaitsApproval, () -> new StateMoved("problem.model-release-not-approved"))
+                .unless(awaitsApproval, () -> new StateConflict("problem.model-release-not-approved"))
                 .and(release.mayBecome(ReleaseStatus.ACTIVE));
     }
 
@@ -71,7 +71,7 @@ public class ActivateRelease implements ButtonCommand<ModelRelease, ModelRelease
     public ModelRelease execute(ModelRelease release) {
         SortedMap<String, byte[]> files = releases.ownFiles(release.id());
         if (!ReleaseFiles.hash(files).equals(release.hash())) {
-            throw new StateMoved("problem.model-release-altered");
+            throw new StateConflict("problem.model-release-altered");
         }
         String event = release.status() == ReleaseStatus.DRAFT
                 ? ReleaseRecords.ACTIVATED_WITHOUT_VOTE

@@ -5,7 +5,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.region.ModelFault;
 import org.jspecify.annotations.Nullable;
 
@@ -50,7 +50,7 @@ public record ModelRelease(
     }
 
     Permission mayBecome(ReleaseStatus next) {
-        return Permission.granted().unless(!status.leadsTo(next), () -> new StateMoved("problem.model-release-status"));
+        return Permission.granted().unless(!status.leadsTo(next), () -> new StateConflict("problem.model-release-status"));
     }
 
     ModelRelease withStatus(ReleaseStatus next) {

@@ -18,9 +18,9 @@ import org.hito.platform.BadInput;
 import org.hito.platform.Ids;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
-import org.hito.platform.ReadOnce;
-import org.hito.platform.StateMoved;
-import org.hito.platform.UnseenCharacters;
+import org.hito.platform.RequestCache;
+import org.hito.platform.StateConflict;
+import org.hito.platform.InvisibleCharacters;
 import org.hito.workflow.engine.Deployments;
 import org.hito.workflow.engine.ModelChecks;
 import org.hito.workflow.engine.ShippedModels;
@@ -84,7 +84,7 @@ public class ModelReleases implements SubjectLoader<ModelRelease> {
         return Permission.granted()
                 .unless(
                         release.status() != ReleaseStatus.DRAFT,
-                        () -> new StateMoved("problem.model-release-not-draft"));
+                        () -> new StateConflict("problem.model-release-not-draft"));
     }
 
     @Override
@@ -110,11 +110,11 @@ public class ModelReleases implements SubjectLoader<ModelRelease> {
     }
 
     public ModelRelease get(UUID id) {
-        return ReadOnce.read(new OneRelease(id), () -> table.find(id)).orElseThrow(() -> new NotFound(NOT_FOUND));
+        return RequestCache.read(new OneRelease(id), () -> table.find(id)).orElseThrow(() -> new NotFound(NOT_FOUND));
     }
 
     public ModelRelease active() {
-        return ReadOnce.read(new Active(), table::active).orElseThrow(() -> new NotFound(NOT_FOUND));
+        return RequestCache.read(new Active(), table::active).orElseThrow(() -> new NotFound(NOT_FOUND));
     }
 
     public Optional<ModelRelease> findByItem(UUID councilItem) {
@@ -127,7 +127,7 @@ public class ModelReleases implements SubjectLoader<ModelRelease> {
 
     /** The ids of the engine's deployments of a release. */
     public List<String> deployments(UUID release) {
-        return ReadOnce.read(new ReleasesByDeployment(), table::releasesByDeployment).entrySet().stream()
+        return RequestCache.read(new ReleasesByDeployment(), table::releasesByDeployment).entrySet().stream()
                 .filter(it -> it.getValue().equals(release))
                 .map(Map.Entry::getKey)
                 .toList();
@@ -135,7 +135,7 @@ public class ModelReleases implements SubjectLoader<ModelRelease> {
 
     /** A new map of the chamber's own files. */
     public SortedMap<String, byte[]> ownFiles(UUID release) {
-        return new TreeMap<>(ReadOnce.<Map<String, byte[]>>read(new OwnFiles(release), () -> table.files(release)));
+        return new TreeMap<>(RequestCache.<Map<String, byte[]>>read(new OwnFiles(release), () -> table.files(release)));
     }
 
     /** The own files, and the shipped files that they do not replace. */
@@ -170,13 +170,13 @@ public class ModelReleases implements SubjectLoader<ModelRelease> {
         return Permission.granted()
                 .unless(
                         problems(release).stream().anyMatch(release::isBlockedBy),
-                        () -> new StateMoved("problem.model-release-problems"));
+                        () -> new StateConflict("problem.model-release-problems"));
     }
 
     /** @param base the release that was active when the caller put the files together */
     @Transactional
     public ModelRelease draft(String description, UUID base, Map<String, byte[]> files) {
-        if (description.length() > MAX_DESCRIPTION || UnseenCharacters.inLine(description)) {
+        if (description.length() > MAX_DESCRIPTION || InvisibleCharacters.hasForbiddenInLine(description)) {
             throw new BadInput("problem.model-release-description", MAX_DESCRIPTION);
         }
         deployments.lock();
@@ -190,13 +190,13 @@ public class ModelReleases implements SubjectLoader<ModelRelease> {
     /**
      * Changes files of a draft. Removing a file that replaces a shipped one restores the shipped one.
      *
-     * @throws StateMoved if the release is no draft, or somebody has saved it since the expected revision
+     * @throws StateConflict if the release is no draft, or somebody has saved it since the expected revision
      */
     @Transactional
     public ModelRelease save(UUID id, int expectedRevision, Map<String, byte[]> changed, Set<String> removed) {
         ModelRelease draft = lock(id);
         isDraft(draft)
-                .unless(draft.revision() != expectedRevision, () -> StateMoved.slip("problem.model-release-changed"))
+                .unless(draft.revision() != expectedRevision, () -> StateConflict.harmless("problem.model-release-changed"))
                 .require();
         SortedMap<String, byte[]> before = table.files(id);
         SortedMap<String, byte[]> files = new TreeMap<>(before);

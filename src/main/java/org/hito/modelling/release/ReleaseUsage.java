@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.hito.platform.ReadOnce;
+import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
 import org.hito.workflow.engine.Models;
 import org.hito.workflow.engine.OutdatedDeployments;
@@ -112,6 +112,6 @@ public class ReleaseUsage {
     }
 
     private List<Usage> usage() {
-        return ReadOnce.read(new AllUsage(), instances::usage);
+        return RequestCache.read(new AllUsage(), instances::usage);
     }
 }

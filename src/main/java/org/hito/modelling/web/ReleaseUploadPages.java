@@ -11,7 +11,7 @@ import org.hito.modelling.release.ReleaseUploads;
 import org.hito.platform.AfterRequest;
 import org.hito.platform.BadInput;
 import org.hito.platform.ProblemException;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.platform.TooLarge;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -71,13 +71,13 @@ class ReleaseUploadPages {
             return new Redirect(draft.path(), Map.of())
                     .notice("model-release.uploaded")
                     .send(flash);
-        } catch (BadInput | TooLarge | StateMoved rejected) {
+        } catch (BadInput | TooLarge | StateConflict rejected) {
             return back(draft.path(), rejected, module).send(flash);
         }
     }
 
     private Redirect back(String path, ProblemException rejected, String module) {
-        AfterRequest.told(rejected);
+        AfterRequest.rememberRejection(rejected);
         return new Redirect(path, Map.of("chosenModule", module))
                 .notice(
                         messages.getMessage(rejected.messageKey(), rejected.args(), LocaleContextHolder.getLocale()),

@@ -16,8 +16,8 @@ import org.hito.modelling.release.ReleaseStatus;
 import org.hito.modelling.release.ReleaseUsage;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
-import org.hito.platform.ReadOnce;
-import org.hito.platform.web.Phrases;
+import org.hito.platform.RequestCache;
+import org.hito.platform.web.MessageFormatter;
 import org.hito.workflow.assignment.Assignees;
 import org.hito.workflow.region.ModelFault;
 import org.jspecify.annotations.Nullable;
@@ -64,7 +64,7 @@ class ReleaseViews implements ApiView<ModelRelease, ReleaseViews.ReleaseDetails>
     private final ModelReleases releases;
     private final ReleaseUsage usage;
     private final Commands commands;
-    private final Phrases phrases;
+    private final MessageFormatter messageFormatter;
     private final Assignees assignees;
     private final ReleaseComparison comparison;
 
@@ -72,13 +72,13 @@ class ReleaseViews implements ApiView<ModelRelease, ReleaseViews.ReleaseDetails>
             ModelReleases releases,
             ReleaseUsage usage,
             Commands commands,
-            Phrases phrases,
+            MessageFormatter messageFormatter,
             Assignees assignees,
             ReleaseComparison comparison) {
         this.releases = releases;
         this.usage = usage;
         this.commands = commands;
-        this.phrases = phrases;
+        this.messageFormatter = messageFormatter;
         this.assignees = assignees;
         this.comparison = comparison;
     }
@@ -96,7 +96,7 @@ class ReleaseViews implements ApiView<ModelRelease, ReleaseViews.ReleaseDetails>
 
     @Override
     public ReleaseDetails view(ModelRelease it) {
-        return ReadOnce.during(() -> details(it));
+        return RequestCache.during(() -> details(it));
     }
 
     private ReleaseDetails details(ModelRelease it) {
@@ -128,7 +128,7 @@ class ReleaseViews implements ApiView<ModelRelease, ReleaseViews.ReleaseDetails>
         if (release.base() != null) {
             return release.description();
         }
-        return phrases.say(release.isStandard() ? "model-release.standard" : "model-release.folder", Map.of());
+        return messageFormatter.format(release.isStandard() ? "model-release.standard" : "model-release.folder", Map.of());
     }
 
     private static List<ReleaseProblem> describe(List<ModelFault> faults, Predicate<ModelFault> wanted) {

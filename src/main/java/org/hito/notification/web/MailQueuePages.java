@@ -10,7 +10,7 @@ import org.hito.notification.MailQueue;
 import org.hito.notification.SendTestMail;
 import org.hito.platform.BadInput;
 import org.hito.platform.PageLimit;
-import org.hito.platform.web.Phrases;
+import org.hito.platform.web.MessageFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -30,13 +30,13 @@ class MailQueuePages {
 
     private final MailQueue queue;
     private final SendTestMail testMail;
-    private final Phrases phrases;
+    private final MessageFormatter messageFormatter;
     private final Commands commands;
 
-    MailQueuePages(MailQueue queue, SendTestMail testMail, Phrases phrases, Commands commands) {
+    MailQueuePages(MailQueue queue, SendTestMail testMail, MessageFormatter messageFormatter, Commands commands) {
         this.queue = queue;
         this.testMail = testMail;
-        this.phrases = phrases;
+        this.messageFormatter = messageFormatter;
         this.commands = commands;
     }
 
@@ -79,7 +79,7 @@ class MailQueuePages {
 
     private String failure(SendTestMail.TestMailResult result) {
         String detail = result.detail();
-        String text = phrases.say("notification.test.failed", Map.of("explanation", result.explanation()));
-        return detail == null ? text : text + " " + phrases.say("notification.test.detail", Map.of("detail", detail));
+        String text = messageFormatter.format("notification.test.failed", Map.of("explanation", result.explanation()));
+        return detail == null ? text : text + " " + messageFormatter.format("notification.test.detail", Map.of("detail", detail));
     }
 }

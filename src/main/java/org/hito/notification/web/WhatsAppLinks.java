@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.UUID;
 import org.hito.notification.NotificationSettings;
 import org.hito.notification.SessionCalendar;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
@@ -20,12 +20,12 @@ public class WhatsAppLinks {
 
     private final NotificationSettings settings;
     private final MessageSource messages;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
 
-    WhatsAppLinks(NotificationSettings settings, MessageSource messages, Moments moments) {
+    WhatsAppLinks(NotificationSettings settings, MessageSource messages, DateFormatter dateFormatter) {
         this.settings = settings;
         this.messages = messages;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
     }
 
     public String session(UUID id, Instant planned) {
@@ -38,7 +38,7 @@ public class WhatsAppLinks {
 
     private String link(String key, Instant when, String path) {
         String text = messages.getMessage(
-                key, new Object[] {settings.publicUrl() + path, moments.moment(when)}, LocaleContextHolder.getLocale());
+                key, new Object[] {settings.publicUrl() + path, dateFormatter.moment(when)}, LocaleContextHolder.getLocale());
         return "https://wa.me/?text=" + UriUtils.encode(text, StandardCharsets.UTF_8);
     }
 }

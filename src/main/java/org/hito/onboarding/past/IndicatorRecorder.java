@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.annulment.batch.ImportItem;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 import org.hito.platform.web.Amounts;
 import org.hito.results.indicator.Baseline;
 import org.hito.results.indicator.DefineIndicator;
@@ -51,14 +51,14 @@ class IndicatorRecorder {
     void record(PastWorkbook workbook) {
         UUID initiative = workbook.initiative().id();
         Set<String> stored = indicators.all(initiative).stream()
-                .map(it -> PlainName.of(it.name()))
+                .map(it -> NameNormaliser.of(it.name()))
                 .collect(Collectors.toSet());
         Map<String, List<PastRow>> targets = workbook.rows(PastSheet.TARGETS).stream()
                 .collect(Collectors.groupingBy(
-                        it -> PlainName.of(it.text("indicator")), LinkedHashMap::new, Collectors.toList()));
+                        it -> NameNormaliser.of(it.text("indicator")), LinkedHashMap::new, Collectors.toList()));
         String owner = responsible.of(initiative).get(0).username();
         for (PastRow row : workbook.rows(PastSheet.INDICATORS)) {
-            String name = PlainName.of(row.text("name"));
+            String name = NameNormaliser.of(row.text("name"));
             if (stored.contains(name)) {
                 row.note("ALREADY_STORED", "name");
                 continue;

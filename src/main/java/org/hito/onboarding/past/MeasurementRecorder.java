@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.hito.platform.Doubts;
-import org.hito.platform.PlainName;
+import org.hito.platform.PlausibilityWarnings;
+import org.hito.platform.NameNormaliser;
 import org.hito.platform.web.Amounts;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.indicator.Indicators;
@@ -39,14 +39,14 @@ class MeasurementRecorder {
 
     void record(PastWorkbook workbook) {
         Map<String, Indicator> known = indicators.all(workbook.initiative().id()).stream()
-                .collect(Collectors.toMap(it -> PlainName.of(it.name()), it -> it, (first, second) -> first));
+                .collect(Collectors.toMap(it -> NameNormaliser.of(it.name()), it -> it, (first, second) -> first));
         // A row of the sheet of indicators that has an error has been reported already.
         Set<String> listed = workbook.rows(PastSheet.INDICATORS).stream()
-                .map(it -> PlainName.of(it.written("name")))
+                .map(it -> NameNormaliser.of(it.written("name")))
                 .collect(Collectors.toSet());
         Map<String, List<PastRow>> rows = workbook.rows(PastSheet.MEASUREMENTS).stream()
                 .collect(Collectors.groupingBy(
-                        it -> PlainName.of(it.text("indicator")), TreeMap::new, Collectors.toList()));
+                        it -> NameNormaliser.of(it.text("indicator")), TreeMap::new, Collectors.toList()));
         rows.forEach((name, same) -> {
             Indicator indicator = known.get(name);
             if (indicator != null) {
@@ -74,7 +74,7 @@ class MeasurementRecorder {
                 } else if (other == null) {
                     values.put(value.day(), value);
                     record.raiseDoubts(indicator, value);
-                    Doubts.take().forEach(it -> row.warn(it.code(), Message.text(it.text())));
+                    PlausibilityWarnings.take().forEach(it -> row.warn(it.code(), Message.text(it.text())));
                     if (before != null) {
                         row.warn(
                                 "REPLACES",

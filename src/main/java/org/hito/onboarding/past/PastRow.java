@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import org.hito.form.typed.DateRange;
 import org.hito.form.typed.TypedQuantity;
 import org.hito.platform.InvalidData;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 import org.hito.spreadsheet.mapping.MappedSheet;
 import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.table.Cell;
@@ -108,7 +108,7 @@ final class PastRow {
             return fault("unit", Message.of("past.problem.other-unit", written, unit));
         }
         if (!written.isEmpty()
-                && !PlainName.of(written).equals(PlainName.of(unit))
+                && !NameNormaliser.of(written).equals(NameNormaliser.of(unit))
                 && TypedQuantity.powerOfTen("", written, unit).isEmpty()) {
             warn("OTHER_UNIT", Message.of("past.warning.other-unit", written, unit));
         }

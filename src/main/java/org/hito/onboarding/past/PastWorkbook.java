@@ -10,12 +10,12 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.hito.annulment.batch.ImportItem;
 import org.hito.initiative.Initiative;
-import org.hito.platform.Doubts;
+import org.hito.platform.PlausibilityWarnings;
 import org.hito.platform.InvalidData;
 import org.hito.platform.ProblemException;
 import org.hito.platform.Savepoints;
 import org.hito.platform.TooLarge;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.hito.spreadsheet.mapping.MappedSheet;
 import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.mapping.Remark;
@@ -34,7 +34,7 @@ public final class PastWorkbook {
 
     /** The services that every run shares. */
     @Component
-    record Services(Savepoints savepoints, Moments moments, MessageSource texts) {}
+    record Services(Savepoints savepoints, DateFormatter moments, MessageSource texts) {}
 
     private final Initiative initiative;
     private final LocalDate arrivedOn;
@@ -108,7 +108,7 @@ public final class PastWorkbook {
         }
         try {
             T result = services.savepoints().run(step);
-            Doubts.take().forEach(it -> row.warn(it.code(), Message.text(it.text())));
+            PlausibilityWarnings.take().forEach(it -> row.warn(it.code(), Message.text(it.text())));
             return Optional.of(result);
         } catch (InvalidData invalid) {
             invalid.errors().forEach(row::fault);
@@ -118,7 +118,7 @@ public final class PastWorkbook {
                     Message.text(services.texts()
                             .getMessage(refusal.messageKey(), refusal.args(), LocaleContextHolder.getLocale())));
         }
-        Doubts.take();
+        PlausibilityWarnings.take();
         return Optional.empty();
     }
 

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import org.hito.annulment.batch.ImportItem;
 import org.hito.finance.ledger.Spendings;
 import org.hito.identity.People;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 import org.hito.platform.web.Amounts;
 import org.hito.project.imported.ImportedProjects;
 import org.hito.project.imported.ImportedProjects.EarlierProject;
@@ -50,14 +50,14 @@ class ProjectRecorder {
     List<Project> record(PastWorkbook workbook) {
         UUID initiative = workbook.initiative().id();
         Set<String> stored =
-                projects.names(initiative).values().stream().map(PlainName::of).collect(Collectors.toSet());
+                projects.names(initiative).values().stream().map(NameNormaliser::of).collect(Collectors.toSet());
         Set<String> listed = new HashSet<>();
         List<Project> added = new ArrayList<>();
         for (PastRow row : workbook.rows(PastSheet.PROJECTS)) {
             String name = row.text("name");
-            if (stored.contains(PlainName.of(name))) {
+            if (stored.contains(NameNormaliser.of(name))) {
                 row.note("ALREADY_STORED", "name");
-            } else if (!listed.add(PlainName.of(name))) {
+            } else if (!listed.add(NameNormaliser.of(name))) {
                 row.fault("name", Message.of("past.problem.twice"));
             } else {
                 read(row, name)

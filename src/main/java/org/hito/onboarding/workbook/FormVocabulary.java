@@ -10,7 +10,7 @@ import org.hito.form.FormField;
 import org.hito.form.FormOption;
 import org.hito.form.FormSchema;
 import org.hito.organisation.sheet.Column;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.mapping.Vocabulary;
 import org.springframework.context.MessageSource;
@@ -99,6 +99,6 @@ final class FormVocabulary {
     }
 
     private static List<String> words(String text) {
-        return List.of(PlainName.of(text).split(" "));
+        return List.of(NameNormaliser.of(text).split(" "));
     }
 }

@@ -11,7 +11,7 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.TeamAccess;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.project.register.ReleaseCondition;
 import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Component;
@@ -64,6 +64,6 @@ public class PastAccess implements ReleaseCondition {
         return Permission.granted()
                 .unless(
                         imports.of(initiative).stream().anyMatch(ImportedWorkbook::isPending),
-                        () -> new StateMoved("problem.past-not-confirmed"));
+                        () -> new StateConflict("problem.past-not-confirmed"));
     }
 }

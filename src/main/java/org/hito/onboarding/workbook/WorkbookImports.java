@@ -16,7 +16,7 @@ import org.hito.onboarding.past.PastRecorder;
 import org.hito.onboarding.past.PastWorkbook;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.DryRuns;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.spreadsheet.mapping.ImportWarning;
 import org.hito.spreadsheet.mapping.Mapping;
 import org.hito.spreadsheet.upload.ImportProgress;
@@ -103,10 +103,10 @@ public class WorkbookImports {
         Run run = run(upload, progress);
         Recorded recorded = run.recorded();
         if (recorded == null) {
-            throw StateMoved.slip("problem.workbook-has-faults");
+            throw StateConflict.harmless("problem.workbook-has-faults");
         }
         if (recorded.items().isEmpty()) {
-            throw StateMoved.slip("problem.workbook-nothing-new");
+            throw StateConflict.harmless("problem.workbook-nothing-new");
         }
         UUID batch = batches.open(PastAccess.KIND, recorded.initiative(), upload.fileName())
                 .id();

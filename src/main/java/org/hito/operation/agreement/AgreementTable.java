@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.platform.Rows;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -51,7 +51,7 @@ class AgreementTable {
                     .params(it.initiative(), it.version(), it.text(), it.person(), Timestamp.from(it.at()))
                     .update();
         } catch (DuplicateKeyException sameVersion) {
-            throw StateMoved.slip("problem.agreement-changed");
+            throw StateConflict.harmless("problem.agreement-changed");
         }
     }
 
@@ -74,7 +74,7 @@ class AgreementTable {
                     .param("at", Timestamp.from(it.at()))
                     .update();
         } catch (DuplicateKeyException signed) {
-            throw StateMoved.slip("problem.agreement-signed");
+            throw StateConflict.harmless("problem.agreement-signed");
         }
     }
 }

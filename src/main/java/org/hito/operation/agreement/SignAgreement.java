@@ -14,7 +14,7 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
@@ -56,7 +56,7 @@ public class SignAgreement implements FormCommand<Initiative, None>, ApiView<Ini
     public FormPrefill prefill(Initiative initiative) {
         Map<UUID, String> missing = read.missing(initiative.id());
         if (missing.isEmpty()) {
-            throw StateMoved.slip("problem.agreement-nobody-missing");
+            throw StateConflict.harmless("problem.agreement-nobody-missing");
         }
         return new FormPrefill(
                 null,

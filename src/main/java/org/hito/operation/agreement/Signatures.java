@@ -9,7 +9,7 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
 import org.hito.identity.People;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.springframework.stereotype.Component;
 
 /** Adds a signature to the current version of an agreement, and writes the audit entry. */
@@ -39,7 +39,7 @@ class Signatures {
             List<String> evidence,
             Map<String, String> hashes) {
         Agreement text =
-                agreementTable.last(initiative).orElseThrow(() -> StateMoved.slip("problem.agreement-nobody-missing"));
+                agreementTable.last(initiative).orElseThrow(() -> StateConflict.harmless("problem.agreement-nobody-missing"));
         agreementTable.add(new Signature(
                 UUID.randomUUID(),
                 initiative,

@@ -16,7 +16,7 @@ import org.hito.identity.People;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
@@ -102,7 +102,7 @@ public class WriteAgreement
         String text = input.validate(WriteAgreementForm.class).text();
         Optional<Agreement> before = agreementTable.last(initiative);
         if (before.filter(it -> it.text().equals(text)).isPresent()) {
-            throw StateMoved.slip("problem.agreement-same");
+            throw StateConflict.harmless("problem.agreement-same");
         }
         int version = before.map(Agreement::version).orElse(0) + 1;
         agreementTable.add(new Agreement(initiative, version, text, people.current().id(), clock.instant()));

@@ -6,8 +6,8 @@ import org.hito.council.round.RoundProcess;
 import org.hito.council.round.RoundsOfInitiative;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Initiatives;
-import org.hito.platform.Actor;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.ActingUser;
+import org.hito.platform.CurrentUser;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
@@ -20,19 +20,19 @@ class OrphanedVoteCleanup {
     private final RoundProcess token;
     private final RoundsOfInitiative rounds;
     private final Initiatives initiatives;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final TransactionTemplate transaction;
 
     OrphanedVoteCleanup(
             RoundProcess token,
             RoundsOfInitiative rounds,
             Initiatives initiatives,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             TransactionTemplate transaction) {
         this.token = token;
         this.rounds = rounds;
         this.initiatives = initiatives;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.transaction = transaction;
     }
 
@@ -43,7 +43,7 @@ class OrphanedVoteCleanup {
                 .map(it -> it.getKey())
                 .toList();
         if (!over.isEmpty()) {
-            currentActor.as(Actor.PROCESS, () -> {
+            currentUser.as(ActingUser.PROCESS, () -> {
                 over.forEach(it -> transaction.executeWithoutResult(status -> rounds.end(it)));
                 return over;
             });

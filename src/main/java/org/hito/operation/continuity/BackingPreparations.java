@@ -12,7 +12,7 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.TeamRole;
 import org.hito.operation.continuity.Backing.Kind;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -34,7 +34,7 @@ public class BackingPreparations {
     private final BackingTable table;
     private final ExpiringBackings coming;
     private final AuditLog auditLog;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final Clock clock;
 
     BackingPreparations(
@@ -43,14 +43,14 @@ public class BackingPreparations {
             BackingTable table,
             ExpiringBackings coming,
             AuditLog auditLog,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             Clock clock) {
         this.access = access;
         this.backings = backings;
         this.table = table;
         this.coming = coming;
         this.auditLog = auditLog;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.clock = clock;
     }
 
@@ -70,7 +70,7 @@ public class BackingPreparations {
     @Transactional(propagation = Propagation.MANDATORY)
     Backing add(UUID initiative, Kind kind, String name, LocalDate ends) {
         Backing added = new Backing(UUID.randomUUID(), initiative, kind, name, ends, null, null);
-        table.store(added, currentActor.person());
+        table.store(added, currentUser.person());
         auditLog.record(entry(added, "operation.backing-added"));
         coming.openIfDue(added);
         return added;
@@ -93,7 +93,7 @@ public class BackingPreparations {
 
     private Backing store(Backing backing, String how) {
         Backing prepared = backing.prepared(how, clock.instant());
-        table.store(prepared, currentActor.person());
+        table.store(prepared, currentUser.person());
         auditLog.record(entry(prepared, "operation.backing-prepared").with("prepared", how));
         return prepared;
     }

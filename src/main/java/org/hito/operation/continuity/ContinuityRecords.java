@@ -7,7 +7,7 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
 import org.hito.initiative.Initiatives;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.register.Registers;
 import org.hito.register.RowCorrections;
 import org.springframework.context.annotation.Bean;
@@ -44,7 +44,7 @@ class ContinuityRecords implements RecordDeclaration {
                         .unless(
                                 table.of(List.of(row.initiative())).stream()
                                         .anyMatch(it -> it.id().equals(row.id()) && !it.added()),
-                                () -> new StateMoved("problem.backing-derived")))
+                                () -> new StateConflict("problem.backing-derived")))
                 .beforeAnnul(row -> coming.cancelTask(row.id()));
     }
 }

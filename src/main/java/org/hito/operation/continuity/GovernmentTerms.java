@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.platform.BadInput;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 
 /** When governments end. A term applies to every initiative, or only to those whose territory names a place. */
 final class GovernmentTerms {
@@ -55,7 +55,7 @@ final class GovernmentTerms {
 
         boolean in(String place) {
             return territory.equals(EVERYWHERE)
-                    || (" " + PlainName.of(place) + " ").contains(" " + PlainName.of(territory) + " ");
+                    || (" " + NameNormaliser.of(place) + " ").contains(" " + NameNormaliser.of(territory) + " ");
         }
 
         LocalDate next(LocalDate today) {

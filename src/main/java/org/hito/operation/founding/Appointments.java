@@ -4,7 +4,7 @@ import java.sql.Timestamp;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.platform.ReadOnce;
+import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -23,7 +23,7 @@ public class Appointments {
 
     /** Newest first. */
     List<Appointment> of(UUID initiative) {
-        return ReadOnce.read(new Of(initiative), () -> jdbc.sql(
+        return RequestCache.read(new Of(initiative), () -> jdbc.sql(
                         "SELECT * FROM operation_appointment WHERE initiative = ? ORDER BY recorded_at DESC, id")
                 .param(initiative)
                 .query(ROW)

@@ -5,8 +5,8 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Initiatives;
-import org.hito.platform.Actor;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.ActingUser;
+import org.hito.platform.CurrentUser;
 import org.hito.workflow.task.InboxTasks;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.event.EventListener;
@@ -21,7 +21,7 @@ class FoundingBackfill {
     private final Foundings foundings;
     private final OpenFoundings open;
     private final InboxTasks tasks;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final TransactionTemplate transaction;
 
     FoundingBackfill(
@@ -29,13 +29,13 @@ class FoundingBackfill {
             Foundings foundings,
             OpenFoundings open,
             InboxTasks tasks,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             TransactionTemplate transaction) {
         this.initiatives = initiatives;
         this.foundings = foundings;
         this.open = open;
         this.tasks = tasks;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.transaction = transaction;
     }
 
@@ -50,7 +50,7 @@ class FoundingBackfill {
                 .filter(it -> !known.contains(it))
                 .toList();
         if (!without.isEmpty()) {
-            currentActor.as(Actor.PROCESS, () -> {
+            currentUser.as(ActingUser.PROCESS, () -> {
                 without.forEach(it -> transaction.executeWithoutResult(status -> begin(it)));
                 return without;
             });

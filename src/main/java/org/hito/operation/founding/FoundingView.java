@@ -3,7 +3,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 
 import java.util.List;
 import java.util.UUID;
-import org.hito.platform.PastMoment;
+import org.hito.platform.AsOfTime;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +29,7 @@ public record FoundingView(UUID initiative, List<FoundingItem> things) {
             List<String> may) {
 
         public boolean may(String act) {
-            return PastMoment.read() == null && may.contains(act);
+            return AsOfTime.read() == null && may.contains(act);
         }
     }
 }

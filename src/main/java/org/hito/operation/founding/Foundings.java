@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.platform.NotFound;
-import org.hito.platform.ReadOnce;
+import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -35,7 +35,7 @@ public class Foundings {
     }
 
     List<Founding> of(UUID initiative) {
-        return ReadOnce.read(new Of(initiative), () -> jdbc.sql(
+        return RequestCache.read(new Of(initiative), () -> jdbc.sql(
                         "SELECT * FROM operation_founding WHERE initiative = ? ORDER BY thing")
                 .param(initiative)
                 .query(ROW)

@@ -13,7 +13,7 @@ import org.hito.initiative.OverviewFollowUps;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.platform.PageLimit;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.hito.project.register.WorkingGroup;
 import org.hito.project.register.WorkingGroups;
 import org.hito.workflow.task.MyTasks;
@@ -39,7 +39,7 @@ public class ReadFoundings implements OverviewFollowUps {
     private final WorkingGroups groups;
     private final MyTasks tasks;
     private final People people;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
     private final MessageSource messages;
     private final Commands commands;
 
@@ -53,7 +53,7 @@ public class ReadFoundings implements OverviewFollowUps {
             WorkingGroups groups,
             MyTasks tasks,
             People people,
-            Moments moments,
+            DateFormatter dateFormatter,
             MessageSource messages,
             Commands commands) {
         this.access = access;
@@ -65,7 +65,7 @@ public class ReadFoundings implements OverviewFollowUps {
         this.groups = groups;
         this.tasks = tasks;
         this.people = people;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
         this.messages = messages;
         this.commands = commands;
     }
@@ -129,8 +129,8 @@ public class ReadFoundings implements OverviewFollowUps {
                                 people.find(it.person())
                                         .map(PersonView::displayName)
                                         .orElse(""),
-                                moments.day(it.since()),
-                                moments.day(it.until())))
+                                dateFormatter.day(it.since()),
+                                dateFormatter.day(it.until())))
                         .orElseGet(() -> text("founding.told.nobody"));
             case GROUPS -> text("founding.told.GROUPS", number);
         };

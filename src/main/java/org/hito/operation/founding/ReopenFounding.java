@@ -13,7 +13,7 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.task.InboxTasks;
 
 /** The director or the professional reopens the task for something that was founded only in part, or no longer exists. */
@@ -77,10 +77,10 @@ public class ReopenFounding
         Initiative initiative = subject.initiative();
         Founding founding = subject.founding();
         return team.permission(initiative)
-                .unless(soFar.exists(initiative, founding.thing()), () -> StateMoved.slip("problem.founded-already"))
+                .unless(soFar.exists(initiative, founding.thing()), () -> StateConflict.harmless("problem.founded-already"))
                 .unless(
                         founding.open() || tasks.isOpen(founding.id().toString(), FoundingModel.TASKS),
-                        () -> StateMoved.slip("problem.founding-open"));
+                        () -> StateConflict.harmless("problem.founding-open"));
     }
 
     @Override

@@ -13,7 +13,7 @@ import org.hito.operation.plan.ActionsContinued;
 import org.hito.platform.Cursor;
 import org.hito.platform.PageOf;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.event.EventListener;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -90,7 +90,7 @@ public class GoalLinks {
 
     Permission permission(GoalSubject subject) {
         return team.permission(subject.initiative())
-                .unless(!subject.counts(), () -> StateMoved.slip("problem.goal-subject-ended"));
+                .unless(!subject.counts(), () -> StateConflict.harmless("problem.goal-subject-ended"));
     }
 
     /** Adds or removes a link, and writes its audit entry. */

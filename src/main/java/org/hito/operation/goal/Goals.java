@@ -13,10 +13,10 @@ import org.hito.platform.Ids;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
-import org.hito.platform.ReadOnce;
+import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
-import org.hito.platform.StateMoved;
-import org.hito.platform.past.Past;
+import org.hito.platform.StateConflict;
+import org.hito.platform.past.AsOfReader;
 import org.hito.register.RecordStore;
 import org.hito.register.Registers;
 import org.hito.workflow.task.Answers;
@@ -43,19 +43,19 @@ public class Goals implements SubjectLoader<Goal> {
     private final Bodies bodies;
     private final SessionAccess sessions;
     private final RecordStore<Goal> store;
-    private final Past past;
+    private final AsOfReader asOfReader;
 
-    Goals(JdbcClient jdbc, Bodies bodies, SessionAccess sessions, Registers registers, Past past) {
+    Goals(JdbcClient jdbc, Bodies bodies, SessionAccess sessions, Registers registers, AsOfReader asOfReader) {
         this.jdbc = jdbc;
         this.bodies = bodies;
         this.sessions = sessions;
         this.store = registers.store(GoalRecords.GOALS, Goal.class);
-        this.past = past;
+        this.asOfReader = asOfReader;
     }
 
     /** By code, with retired goals last. */
     public List<Goal> all() {
-        return ReadOnce.read(new All(), () -> store.where("true" + ORDER));
+        return RequestCache.read(new All(), () -> store.where("true" + ORDER));
     }
 
     public List<Goal> active() {
@@ -64,7 +64,7 @@ public class Goals implements SubjectLoader<Goal> {
 
     public Goal get(String id) {
         UUID key = Ids.of(id, NOT_FOUND);
-        return past.there("operation_goal", "id", key, () -> all().stream()
+        return asOfReader.readExisting("operation_goal", "id", key, () -> all().stream()
                 .filter(it -> it.id().equals(key))
                 .findFirst()
                 .orElseThrow(() -> new NotFound(NOT_FOUND)));
@@ -80,7 +80,7 @@ public class Goals implements SubjectLoader<Goal> {
 
     Permission belowLimit() {
         return Permission.granted()
-                .unless(active().size() >= MAX_ACTIVE, () -> StateMoved.slip("problem.goals-limit", MAX_ACTIVE));
+                .unless(active().size() >= MAX_ACTIVE, () -> StateConflict.harmless("problem.goals-limit", MAX_ACTIVE));
     }
 
     /** Rejects the code of any goal other than this one. */
@@ -102,7 +102,7 @@ public class Goals implements SubjectLoader<Goal> {
                 .param(goal)
                 .query(Boolean.class)
                 .single()) {
-            throw StateMoved.slip("problem.goal-linked");
+            throw StateConflict.harmless("problem.goal-linked");
         }
     }
 

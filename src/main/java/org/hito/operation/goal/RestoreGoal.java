@@ -3,7 +3,7 @@ package org.hito.operation.goal;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 
 /** Makes a retired goal active again. */
 @CommandRoute(
@@ -24,7 +24,7 @@ public class RestoreGoal implements ButtonCommand<Goal, Goal> {
     @Override
     public Permission permission(Goal goal) {
         return goals.permission()
-                .unless(!goal.retired(), () -> StateMoved.slip("problem.goal-active"))
+                .unless(!goal.retired(), () -> StateConflict.harmless("problem.goal-active"))
                 .and(goals.belowLimit());
     }
 

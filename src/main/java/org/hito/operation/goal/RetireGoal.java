@@ -3,7 +3,7 @@ package org.hito.operation.goal;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 
 /** Takes a goal out of the report and stops new links to it. Its page and its links remain. */
 @CommandRoute(
@@ -23,7 +23,7 @@ public class RetireGoal implements ButtonCommand<Goal, Goal> {
 
     @Override
     public Permission permission(Goal goal) {
-        return goals.permission().unless(goal.retired(), () -> StateMoved.slip("problem.goal-retired"));
+        return goals.permission().unless(goal.retired(), () -> StateConflict.harmless("problem.goal-retired"));
     }
 
     @Override

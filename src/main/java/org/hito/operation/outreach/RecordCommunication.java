@@ -10,7 +10,7 @@ import org.hito.command.Target;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.register.AddRecord;
 import org.hito.register.Register;
 import org.hito.workflow.task.CommandForm;
@@ -38,7 +38,7 @@ import tools.jackson.databind.node.ObjectNode;
 public class RecordCommunication extends AddRecord<Initiative, Communication> implements SubjectLoader<Initiative> {
 
     private final Communications communications;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final CommunityCalendar calendar;
     private final Clock clock;
     private final JsonMapper json;
@@ -47,14 +47,14 @@ public class RecordCommunication extends AddRecord<Initiative, Communication> im
     RecordCommunication(
             Register<Communication> register,
             Communications communications,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             CommunityCalendar calendar,
             Clock clock,
             JsonMapper json,
             InitiativeAccess initiatives) {
         super(register, initiative -> Map.of("initiative", initiative.id()));
         this.communications = communications;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.calendar = calendar;
         this.clock = clock;
         this.json = json;
@@ -115,7 +115,7 @@ public class RecordCommunication extends AddRecord<Initiative, Communication> im
 
     @Override
     protected void complete(ObjectNode columns, Initiative initiative, FormInput input) {
-        columns.put("recorded_by", currentActor.person().toString())
+        columns.put("recorded_by", currentUser.person().toString())
                 .put("recorded_at", clock.instant().toString());
     }
 

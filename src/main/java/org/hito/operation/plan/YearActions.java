@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import org.hito.platform.ReadOnce;
+import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -30,7 +30,7 @@ public class YearActions {
 
     /** The actions by year. Years without a plan are omitted. */
     public Map<UUID, List<YearAction>> of(Collection<UUID> years) {
-        return ReadOnce.read(new Of(Set.copyOf(years)), () -> read(years));
+        return RequestCache.read(new Of(Set.copyOf(years)), () -> read(years));
     }
 
     private record Of(Set<UUID> years) {}

@@ -7,7 +7,7 @@ import org.hito.command.Target;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.OpenItemsAtClosure;
 import org.hito.initiative.TeamAccess;
-import org.hito.platform.past.Past;
+import org.hito.platform.past.AsOfReader;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;
@@ -22,19 +22,19 @@ public class ReadRepresentations implements OpenItemsAtClosure, SubjectLoader<Re
     private final TeamAccess team;
     private final Representations representations;
     private final MessageSource messages;
-    private final Past past;
+    private final AsOfReader asOfReader;
 
     ReadRepresentations(
             InitiativeAccess access,
             TeamAccess team,
             Representations representations,
             MessageSource messages,
-            Past past) {
+            AsOfReader asOfReader) {
         this.access = access;
         this.team = team;
         this.representations = representations;
         this.messages = messages;
-        this.past = past;
+        this.asOfReader = asOfReader;
     }
 
     /** The latest version of each, newest first. */
@@ -45,7 +45,7 @@ public class ReadRepresentations implements OpenItemsAtClosure, SubjectLoader<Re
 
     /** All versions of one representation, newest first. */
     public List<Representation> versions(UUID id) {
-        return past.there("operation_representation", id, () -> known(id));
+        return asOfReader.readExisting("operation_representation", id, () -> known(id));
     }
 
     private List<Representation> known(UUID id) {

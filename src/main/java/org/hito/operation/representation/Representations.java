@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.platform.NotFound;
 import org.hito.platform.Rows;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -77,7 +77,7 @@ class Representations {
                     .param("at", Timestamp.from(it.at()))
                     .update();
         } catch (DuplicateKeyException sameVersion) {
-            throw StateMoved.slip("problem.representation-changed");
+            throw StateConflict.harmless("problem.representation-changed");
         }
     }
 }

@@ -13,7 +13,7 @@ import org.hito.operation.plan.YearActions;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.springframework.stereotype.Component;
 
 /** Loads the actions of a year's plan, and says who may report on them. */
@@ -71,10 +71,10 @@ public class ActionAccess implements SubjectLoader<PlannedAction> {
         return permission
                 .unless(
                         !initiatives.status(operatingYear.initiative()).atWork(),
-                        () -> new StateMoved("problem.initiative-is." + initiatives.status(operatingYear.initiative())))
+                        () -> new StateConflict("problem.initiative-is." + initiatives.status(operatingYear.initiative())))
                 .unless(
                         operatingYear.status() != YearStatus.APPROVED,
-                        () -> new StateMoved("problem.year-is." + operatingYear.status(), String.valueOf(operatingYear.number())));
+                        () -> new StateConflict("problem.year-is." + operatingYear.status(), String.valueOf(operatingYear.number())));
     }
 
     static YearAction in(List<YearAction> plan, UUID id) {

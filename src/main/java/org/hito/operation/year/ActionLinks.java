@@ -9,8 +9,8 @@ import org.hito.audit.AuditLog;
 import org.hito.identity.SecretToken;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.plan.YearActions;
-import org.hito.platform.Actor;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.ActingUser;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.NotFound;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -39,7 +39,7 @@ public class ActionLinks {
     private final OperatingYearRepository operatingYearRepository;
     private final YearActions actions;
     private final JdbcClient jdbc;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final AuditLog auditLog;
     private final Clock clock;
     private final ActionAccess access;
@@ -49,7 +49,7 @@ public class ActionLinks {
             OperatingYearRepository operatingYearRepository,
             YearActions actions,
             JdbcClient jdbc,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             AuditLog auditLog,
             Clock clock,
             ActionAccess access) {
@@ -57,7 +57,7 @@ public class ActionLinks {
         this.operatingYearRepository = operatingYearRepository;
         this.actions = actions;
         this.jdbc = jdbc;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.auditLog = auditLog;
         this.clock = clock;
         this.access = access;
@@ -123,7 +123,7 @@ public class ActionLinks {
     @Transactional
     public void reportProgress(String secret, int progress, @Nullable String note) {
         LinkedAction linkedAction = open(secret);
-        currentActor.as(Actor.PROCESS, () -> {
+        currentUser.as(ActingUser.PROCESS, () -> {
             tell.byOwner(linkedAction.year(), linkedAction.action(), progress, note);
             return jdbc.sql("UPDATE operation_action_link SET used_at = ? WHERE action = ?")
                     .params(Timestamp.from(clock.instant()), linkedAction.action().id())

@@ -12,7 +12,7 @@ import org.hito.operation.plan.YearAction;
 import org.hito.operation.plan.YearActions;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
@@ -69,7 +69,7 @@ public class AddAction implements FormCommand<Initiative, YearAction> {
         int position = actions.of(operatingYear.id()).size();
         // The quarterly report has one row for each action.
         if (position >= RowRule.MAX_ROWS) {
-            throw new StateMoved("problem.plan-full", RowRule.MAX_ROWS);
+            throw new StateConflict("problem.plan-full", RowRule.MAX_ROWS);
         }
         actions.add(operatingYear.id(), position, action);
         auditLog.record(ActionLog.added(operatingYear, "operation.action-added", action)
@@ -92,7 +92,7 @@ public class AddAction implements FormCommand<Initiative, YearAction> {
                 .orElse(List.of());
     }
 
-    private static StateMoved noRunningYear() {
-        return new StateMoved("problem.no-running-year");
+    private static StateConflict noRunningYear() {
+        return new StateConflict("problem.no-running-year");
     }
 }

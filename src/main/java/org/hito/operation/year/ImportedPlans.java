@@ -16,7 +16,7 @@ import org.hito.audit.AuditEntry;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.plan.YearActions;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.engine.Processes;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -93,7 +93,7 @@ public class ImportedPlans {
         boolean running = isBlank(open)
                 && plan.year() >= Math.min(open.number(), calendar.today().getYear());
         if (!running && plan.year() >= open.number()) {
-            throw new StateMoved("problem.imported-plan-after-open-year", String.valueOf(open.number()));
+            throw new StateConflict("problem.imported-plan-after-open-year", String.valueOf(open.number()));
         }
         UUID id = running ? open.id() : UUID.randomUUID();
         if (running) {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.platform.web.Amounts;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.measurement.Measurement;
 import org.hito.results.reading.EndedSeries;
@@ -25,13 +25,13 @@ public class IndicatorSummaries {
 
     private final ReadIndicators indicators;
     private final YearSubmissionTexts text;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
     private final Amounts amounts;
 
-    IndicatorSummaries(ReadIndicators indicators, YearSubmissionTexts text, Moments moments, Amounts amounts) {
+    IndicatorSummaries(ReadIndicators indicators, YearSubmissionTexts text, DateFormatter dateFormatter, Amounts amounts) {
         this.indicators = indicators;
         this.text = text;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
         this.amounts = amounts;
     }
 
@@ -71,7 +71,7 @@ public class IndicatorSummaries {
     }
 
     private String day(LocalDate day) {
-        return moments.day(day);
+        return dateFormatter.day(day);
     }
 
     private String amount(@Nullable BigDecimal value) {

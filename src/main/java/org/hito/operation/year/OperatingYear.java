@@ -5,7 +5,7 @@ import java.time.LocalDate;
 import java.time.Month;
 import java.util.UUID;
 import org.hito.council.rule.Outcome;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -177,7 +177,7 @@ public record OperatingYear(
 
     private void mustBe(YearStatus expected) {
         if (status != expected) {
-            throw new StateMoved("problem.year-is." + status, String.valueOf(number));
+            throw new StateConflict("problem.year-is." + status, String.valueOf(number));
         }
     }
 

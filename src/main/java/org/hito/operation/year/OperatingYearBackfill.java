@@ -5,8 +5,8 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Initiatives;
-import org.hito.platform.Actor;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.ActingUser;
+import org.hito.platform.CurrentUser;
 import org.hito.workflow.task.InboxTasks;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.event.EventListener;
@@ -22,7 +22,7 @@ class OperatingYearBackfill {
     private final BeginYear beginYear;
     private final YearLifecycleListener fate;
     private final InboxTasks tasks;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final TransactionTemplate transaction;
 
     OperatingYearBackfill(
@@ -31,14 +31,14 @@ class OperatingYearBackfill {
             BeginYear beginYear,
             YearLifecycleListener fate,
             InboxTasks tasks,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             TransactionTemplate transaction) {
         this.initiatives = initiatives;
         this.operatingYearRepository = operatingYearRepository;
         this.beginYear = beginYear;
         this.fate = fate;
         this.tasks = tasks;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.transaction = transaction;
     }
 
@@ -49,7 +49,7 @@ class OperatingYearBackfill {
                 .filter(it -> !known.contains(it))
                 .toList();
         if (!without.isEmpty()) {
-            currentActor.as(Actor.PROCESS, () -> {
+            currentUser.as(ActingUser.PROCESS, () -> {
                 without.forEach(it -> transaction.executeWithoutResult(status -> begin(it)));
                 return without;
             });

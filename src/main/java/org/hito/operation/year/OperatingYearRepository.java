@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 import org.hito.platform.NotFound;
-import org.hito.platform.ReadOnce;
+import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -39,7 +39,7 @@ public class OperatingYearRepository {
     }
 
     public List<OperatingYear> all(Collection<UUID> ids) {
-        return ReadOnce.read(new These(Set.copyOf(ids)), () -> jdbc.sql(SELECT + "WHERE id = ANY (?)")
+        return RequestCache.read(new These(Set.copyOf(ids)), () -> jdbc.sql(SELECT + "WHERE id = ANY (?)")
                 .param(ids.toArray(UUID[]::new))
                 .query(ROW)
                 .list());
@@ -49,7 +49,7 @@ public class OperatingYearRepository {
 
     /** Newest first. */
     public List<OperatingYear> of(UUID initiative) {
-        return ReadOnce.read(new Of(initiative), () -> jdbc.sql(SELECT + "WHERE initiative = ? ORDER BY year DESC")
+        return RequestCache.read(new Of(initiative), () -> jdbc.sql(SELECT + "WHERE initiative = ? ORDER BY year DESC")
                 .param(initiative)
                 .query(ROW)
                 .list());
@@ -72,7 +72,7 @@ public class OperatingYearRepository {
 
     /** The one that is not closed. */
     Optional<OperatingYear> open(UUID initiative) {
-        return ReadOnce.read(
+        return RequestCache.read(
                 new OpenOf(initiative), () -> jdbc.sql(SELECT + "WHERE initiative = ? AND status <> 'CLOSED'")
                         .param(initiative)
                         .query(ROW)

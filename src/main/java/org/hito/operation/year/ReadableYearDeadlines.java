@@ -6,7 +6,7 @@ import java.util.UUID;
 import org.hito.council.round.RestrictedDocuments;
 import org.hito.council.round.RoundAccess;
 import org.hito.initiative.InitiativeAccess;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.workflow.deadline.Deadline;
 import org.springframework.stereotype.Component;
 
@@ -16,17 +16,17 @@ class ReadableYearDeadlines {
 
     private final InitiativeAccess access;
     private final RoundAccess rounds;
-    private final CurrentActor actor;
+    private final CurrentUser currentUser;
 
-    ReadableYearDeadlines(InitiativeAccess access, RoundAccess rounds, CurrentActor actor) {
+    ReadableYearDeadlines(InitiativeAccess access, RoundAccess rounds, CurrentUser currentUser) {
         this.access = access;
         this.rounds = rounds;
-        this.actor = actor;
+        this.currentUser = currentUser;
     }
 
     List<Deadline> of(List<Deadline> found) {
         if (found.stream().allMatch(Deadline::mine)
-                || access.bodiesOf(actor.person()).isEmpty()) {
+                || access.bodiesOf(currentUser.person()).isEmpty()) {
             return found;
         }
         Map<UUID, RestrictedDocuments> closed = rounds.restrictedDocuments(

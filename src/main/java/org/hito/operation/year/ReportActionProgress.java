@@ -17,7 +17,7 @@ import org.hito.operation.plan.ActionMove;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.plan.YearActions;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.Doubts;
+import org.hito.platform.PlausibilityWarnings;
 import org.hito.platform.Permission;
 import org.hito.platform.WorkingDays;
 import org.jspecify.annotations.Nullable;
@@ -62,7 +62,7 @@ public class ReportActionProgress
     private final ActionAccess access;
     private final ProgressRules rules;
     private final ReadYear read;
-    private final Doubts doubts;
+    private final PlausibilityWarnings plausibilityWarnings;
 
     ReportActionProgress(
             OperatingYearRepository operatingYearRepository,
@@ -75,7 +75,7 @@ public class ReportActionProgress
             ActionAccess access,
             ProgressRules rules,
             ReadYear read,
-            Doubts doubts) {
+            PlausibilityWarnings plausibilityWarnings) {
         this.operatingYearRepository = operatingYearRepository;
         this.actions = actions;
         this.start = start;
@@ -86,7 +86,7 @@ public class ReportActionProgress
         this.access = access;
         this.rules = rules;
         this.read = read;
-        this.doubts = doubts;
+        this.plausibilityWarnings = plausibilityWarnings;
     }
 
     @Override
@@ -140,7 +140,7 @@ public class ReportActionProgress
                     .with("date", move.after().end().toString())
                     .with("grounds", progressReport.grounds()));
             if (progressReport.grounds() == null) {
-                doubts.raise("MOVED_WITHOUT_REASON");
+                plausibilityWarnings.raise("MOVED_WITHOUT_REASON");
             }
         }
         store(operatingYear, id, progressReport.progress(), progressReport.note(), "operation.action-told");

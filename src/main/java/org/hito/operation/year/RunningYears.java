@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.plan.YearActions;
-import org.hito.platform.ReadOnce;
+import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -28,7 +28,7 @@ public class RunningYears {
 
     /** By initiative. An initiative without a running year is left out. */
     public Map<UUID, RunningYear> of(Collection<UUID> initiatives) {
-        return ReadOnce.read(new Key(Set.copyOf(initiatives)), () -> load(initiatives));
+        return RequestCache.read(new Key(Set.copyOf(initiatives)), () -> load(initiatives));
     }
 
     private record Key(Set<UUID> initiatives) {}

@@ -13,7 +13,7 @@ import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.platform.Ids;
 import org.hito.platform.NotFound;
 import org.hito.platform.ProblemException;
-import org.hito.platform.past.Past;
+import org.hito.platform.past.AsOfReader;
 import org.springframework.stereotype.Component;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
@@ -36,7 +36,7 @@ public class VisibleYears {
     private final YearSubmissionTexts text;
     private final RecordCheck records;
     private final JsonMapper json;
-    private final Past past;
+    private final AsOfReader asOfReader;
 
     VisibleYears(
             InitiativeAccess access,
@@ -46,7 +46,7 @@ public class VisibleYears {
             YearSubmissionTexts text,
             RecordCheck records,
             JsonMapper json,
-            Past past) {
+            AsOfReader asOfReader) {
         this.access = access;
         this.rounds = rounds;
         this.operatingYearRepository = operatingYearRepository;
@@ -54,7 +54,7 @@ public class VisibleYears {
         this.text = text;
         this.records = records;
         this.json = json;
-        this.past = past;
+        this.asOfReader = asOfReader;
     }
 
     /** Newest first. */
@@ -67,7 +67,7 @@ public class VisibleYears {
     }
 
     public OperatingYear of(UUID initiative, int number) {
-        return past.one(OperatingYear::begunAt, () -> of(initiative).stream()
+        return asOfReader.one(OperatingYear::begunAt, () -> of(initiative).stream()
                 .filter(it -> it.number() == number)
                 .findFirst()
                 .orElseThrow(() -> new NotFound("problem.year-not-found")));
@@ -84,7 +84,7 @@ public class VisibleYears {
 
     /** A frozen document as its body received it. */
     public FrozenDocument paper(UUID initiative, int year, int number) {
-        return past.one(it -> it.paper().at(), () -> known(initiative, year, number));
+        return asOfReader.one(it -> it.paper().at(), () -> known(initiative, year, number));
     }
 
     private FrozenDocument known(UUID initiative, int year, int number) {

@@ -19,7 +19,7 @@ import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.RegisteredParticipant;
 import org.hito.platform.CanonicalJson;
 import org.hito.platform.Sha256;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.platform.WorkingDays;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -118,7 +118,7 @@ public class YearSubmissions {
         Initiative initiative = initiatives.get(year.initiative());
         UUID body = initiative.body();
         if (body == null) {
-            throw new StateMoved("problem.no-deciding-body");
+            throw new StateConflict("problem.no-deciding-body");
         }
         int submission = 1
                 + (int) papers.of(year.id()).stream()

@@ -14,7 +14,7 @@ import org.hito.organisation.activity.OrganisationActivity.CiiuRevision;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.Organisations;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
@@ -54,7 +54,7 @@ public class SetActivityCodes implements FormCommand<Organisation, OrganisationA
         return Permission.granted()
                 .unless(
                         organisations.mergedInto(organisation.id()).isPresent(),
-                        () -> StateMoved.slip("problem.merged-already", organisation.name()));
+                        () -> StateConflict.harmless("problem.merged-already", organisation.name()));
     }
 
     @Override

@@ -4,8 +4,8 @@ import java.sql.Timestamp;
 import java.time.Clock;
 import java.util.UUID;
 import org.hito.identity.SecretToken;
-import org.hito.platform.Actor;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.ActingUser;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.NotFound;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -22,15 +22,15 @@ public class ConsentLinks {
     private final JdbcClient jdbc;
     private final ContactTable table;
     private final ReachableContacts contacts;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final Clock clock;
 
     ConsentLinks(
-            JdbcClient jdbc, ContactTable table, ReachableContacts contacts, CurrentActor currentActor, Clock clock) {
+            JdbcClient jdbc, ContactTable table, ReachableContacts contacts, CurrentUser currentUser, Clock clock) {
         this.jdbc = jdbc;
         this.table = table;
         this.contacts = contacts;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.clock = clock;
     }
 
@@ -58,7 +58,7 @@ public class ConsentLinks {
     @Transactional
     public void withdraw(String secret) {
         UUID contact = contactOf(secret).id();
-        currentActor.as(Actor.PROCESS, () -> {
+        currentUser.as(ActingUser.PROCESS, () -> {
             contacts.withdrawConsent(contact);
             return contact;
         });

@@ -14,7 +14,7 @@ import org.hito.organisation.register.Organisations;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
-import org.hito.platform.past.Past;
+import org.hito.platform.past.AsOfReader;
 import org.springframework.stereotype.Component;
 
 /** Reads contacts. Only the teams of initiatives in which the organisation participates may see and edit them. */
@@ -25,15 +25,15 @@ public class Contacts implements SubjectLoader<Contact> {
     private final LegacyContacts earlier;
     private final Organisations organisations;
     private final InitiativeAccess access;
-    private final Past past;
+    private final AsOfReader asOfReader;
 
     Contacts(
             ContactTable table,
             LegacyContacts earlier,
             Organisations organisations,
             InitiativeAccess access,
-            Past past) {
-        this.past = past;
+            AsOfReader asOfReader) {
+        this.asOfReader = asOfReader;
         this.table = table;
         this.earlier = earlier;
         this.organisations = organisations;
@@ -42,7 +42,7 @@ public class Contacts implements SubjectLoader<Contact> {
 
     /** Uses today's access, even with an as-of date. */
     public boolean seen(Organisation organisation) {
-        return past.now(() -> organisations.initiatives(organisation)).stream()
+        return asOfReader.now(() -> organisations.initiatives(organisation)).stream()
                 .anyMatch(it -> access.sight(it) == Sight.TEAM);
     }
 

@@ -19,7 +19,7 @@ import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.Organisations;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.correction.Correctable;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.FormInput;
@@ -123,7 +123,7 @@ class CorrectableContacts implements Correctable<Contact> {
     @Override
     public Permission correctionPermission(Contact contact) {
         return Permission.granted()
-                .unless(contact.status() != Contact.Status.ACTIVE, () -> StateMoved.slip("problem.contact-withdrawn"));
+                .unless(contact.status() != Contact.Status.ACTIVE, () -> StateConflict.harmless("problem.contact-withdrawn"));
     }
 
     @Override
@@ -167,7 +167,7 @@ class CorrectableContacts implements Correctable<Contact> {
         if (before.equals(form.person())
                 && contact.obtained() == form.obtained()
                 && contact.consentedOn().equals(form.consentedOn())) {
-            throw StateMoved.slip("problem.record-unchanged");
+            throw StateConflict.harmless("problem.record-unchanged");
         }
         SealedValues values = form.person().seal();
         table.correct(contact.id(), form.obtained(), form.consentedOn(), values);

@@ -4,7 +4,7 @@ import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.Irreversible;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 
 /** Closes a contact's account. The consent stays. */
 @CommandRoute(
@@ -28,7 +28,7 @@ public class EndContactAccess implements ButtonCommand<Contact, Contact> {
     @Override
     public Permission permission(Contact contact) {
         return invite.permission(contact)
-                .unless(contact.account() == null, () -> new StateMoved("problem.contact-without-account"));
+                .unless(contact.account() == null, () -> new StateConflict("problem.contact-without-account"));
     }
 
     @Override

@@ -17,7 +17,7 @@ import org.hito.identity.erasure.ErasureReason;
 import org.hito.organisation.register.Organisations;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 
 /** Erases a contact's personal data everywhere. The teams that see the contact and administrators may do so. */
 @CommandRoute(
@@ -93,7 +93,7 @@ public class EraseContact implements ButtonCommand<EraseContact.Request, Contact
         return Permission.granted()
                 .unless(
                         request.contact().status() == Contact.Status.ERASED,
-                        () -> StateMoved.slip("problem.contact-erased"));
+                        () -> StateConflict.harmless("problem.contact-erased"));
     }
 
     @Override

@@ -10,7 +10,7 @@ import org.hito.command.Irreversible;
 import org.hito.organisation.register.LegacyContacts;
 import org.hito.organisation.register.Organisation;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 
 /** Erases the people whom a form named before Hito asked for consent. */
 @CommandRoute(
@@ -43,7 +43,7 @@ public class EraseEarlierContacts implements ButtonCommand<Organisation, EraseEa
     @Override
     public Earlier execute(Organisation organisation) {
         if (earlier.erase(organisation.id()) == 0) {
-            throw StateMoved.slip("problem.contact-erased");
+            throw StateConflict.harmless("problem.contact-erased");
         }
         auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "actor.earlier-contacts-erased")
                 .with("organisation", organisation.id().toString())

@@ -15,7 +15,7 @@ import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.Organisations;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 
@@ -81,10 +81,10 @@ public class InviteContact implements ButtonCommand<Contact, InviteContact.Invit
         UUID id = contact.id();
         ContactPerson person = contact.person();
         if (person == null) {
-            throw StateMoved.slip("problem.contact-withdrawn");
+            throw StateConflict.harmless("problem.contact-withdrawn");
         }
         if (contact.purpose() == ContactPurpose.NEWS) {
-            throw new StateMoved("problem.contact-for-news");
+            throw new StateConflict("problem.contact-for-news");
         }
         String firm = organisations.name(contact.organisation());
         UUID account = contact.account();

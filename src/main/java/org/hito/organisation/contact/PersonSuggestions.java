@@ -7,7 +7,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.identity.People;
 import org.hito.initiative.Team;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -25,7 +25,7 @@ public class PersonSuggestions {
     public record SuggestedPerson(String name, @Nullable String organisation) {
 
         private boolean has(String[] words) {
-            String plain = " " + PlainName.of(name);
+            String plain = " " + NameNormaliser.of(name);
             return Arrays.stream(words).allMatch(it -> plain.contains(" " + it));
         }
     }
@@ -42,7 +42,7 @@ public class PersonSuggestions {
 
     /** The people whose names have a word that starts with each typed word. */
     public List<SuggestedPerson> search(String typed, int most) {
-        String plain = PlainName.of(typed);
+        String plain = NameNormaliser.of(typed);
         List<UUID> mine = team.membershipsOf(people.current().id()).stream()
                 .map(Team.Member::initiative)
                 .toList();

@@ -14,7 +14,7 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CommunityProfile;
 import org.hito.platform.DataController;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
@@ -93,7 +93,7 @@ public class RecordContact implements FormCommand<Organisation, Contact> {
                 input.validate(RecordContactForm.class, answers -> answers.notAhead("consentedOn", calendar));
         UUID organisation = subject.id();
         if (organisations.mergedInto(organisation).isPresent()) {
-            throw StateMoved.slip("problem.merged-already", subject.name());
+            throw StateConflict.harmless("problem.merged-already", subject.name());
         }
         DataController controller = community.controller().orElse(null);
         return add(organisation, form, Contact.textVersion(controller), controller);

@@ -6,7 +6,7 @@ import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.Irreversible;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 
 /** Records that a contact person has withdrawn their consent. Nobody can see or reach the person afterwards. */
 @CommandRoute(
@@ -36,7 +36,7 @@ public class WithdrawConsent implements ButtonCommand<Contact, Contact> {
     @Override
     public Permission permission(Contact contact) {
         return Permission.granted()
-                .unless(contact.status() != Contact.Status.ACTIVE, () -> StateMoved.slip("problem.contact-withdrawn"));
+                .unless(contact.status() != Contact.Status.ACTIVE, () -> StateConflict.harmless("problem.contact-withdrawn"));
     }
 
     @Override

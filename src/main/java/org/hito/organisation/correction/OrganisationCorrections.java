@@ -18,7 +18,7 @@ import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.Organisations;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.correction.Correctable;
 import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
@@ -125,7 +125,7 @@ class OrganisationCorrections implements Correctable<OrganisationCorrections.Ent
         Permission keeper = organisations.permission();
         return keeper.unless(
                 keeper.isGranted() && organisations.mergedInto(entry.id()).isPresent(),
-                () -> StateMoved.slip("problem.merged-already", entry.name()));
+                () -> StateConflict.harmless("problem.merged-already", entry.name()));
     }
 
     @Override
@@ -145,7 +145,7 @@ class OrganisationCorrections implements Correctable<OrganisationCorrections.Ent
         Organisation before = Objects.requireNonNull(entry.stored());
         Organisation after = change.execute(before, input);
         if (after.equals(before)) {
-            throw StateMoved.slip("problem.record-unchanged");
+            throw StateConflict.harmless("problem.record-unchanged");
         }
         auditLog.record(entry(RECORDS.corrected(), after).with("grounds", grounds));
         return entry.id();

@@ -14,7 +14,7 @@ import org.hito.organisation.register.ChainLink;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.OrganisationCorrected;
 import org.hito.organisation.register.Organisations;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.workflow.engine.Decisions;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.event.EventListener;
@@ -36,7 +36,7 @@ public class Admission {
     private final Organisations organisations;
     private final Initiatives initiatives;
     private final EligibilityRules eligibility;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final Clock clock;
 
     Admission(
@@ -46,7 +46,7 @@ public class Admission {
             Organisations organisations,
             Initiatives initiatives,
             EligibilityRules eligibility,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             Clock clock) {
         this.enrolments = enrolments;
         this.table = table;
@@ -54,7 +54,7 @@ public class Admission {
         this.organisations = organisations;
         this.initiatives = initiatives;
         this.eligibility = eligibility;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.clock = clock;
     }
 
@@ -103,7 +103,7 @@ public class Admission {
                 table.otherInitiatives(initiative, firms.stream().map(Organisation::id).toList());
         EligibilityRules.Current rules = eligibility.current();
         UUID by = Objects.requireNonNullElseGet(
-                currentActor.get().person(), () -> initiatives.get(initiative).directing());
+                currentUser.get().person(), () -> initiatives.get(initiative).directing());
         for (Organisation firm : firms) {
             ChainLink told = links.get(firm.id());
             ChainLink link = told == null && !firm.chainLinks().isEmpty()

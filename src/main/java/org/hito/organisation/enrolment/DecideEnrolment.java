@@ -7,8 +7,8 @@ import java.util.UUID;
 import org.hito.initiative.Initiatives;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.Organisations;
-import org.hito.platform.CurrentActor;
-import org.hito.platform.StateMoved;
+import org.hito.platform.CurrentUser;
+import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
@@ -27,7 +27,7 @@ public class DecideEnrolment {
     private final Organisations organisations;
     private final ParticipantRegister register;
     private final Initiatives initiatives;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final ApplicationEventPublisher events;
     private final Clock clock;
 
@@ -37,7 +37,7 @@ public class DecideEnrolment {
             Organisations organisations,
             ParticipantRegister register,
             Initiatives initiatives,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             ApplicationEventPublisher events,
             Clock clock) {
         this.table = table;
@@ -45,7 +45,7 @@ public class DecideEnrolment {
         this.organisations = organisations;
         this.register = register;
         this.initiatives = initiatives;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.events = events;
         this.clock = clock;
     }
@@ -55,7 +55,7 @@ public class DecideEnrolment {
         Enrolment enrolment = ready(id);
         table.lockFirm(enrolment.organisation());
         if (table.others(enrolment.organisation(), enrolment.initiative()).size() >= Eligibility.MOST_INITIATIVES) {
-            throw new StateMoved("problem.enrolment-two", enrolment.firm());
+            throw new StateConflict("problem.enrolment-two", enrolment.firm());
         }
         register.enrol(
                 enrolment.initiative(),
@@ -74,7 +74,7 @@ public class DecideEnrolment {
     private Enrolment ready(UUID id) {
         Enrolment enrolment = table.lock(id);
         if (!enrolment.open()) {
-            throw new StateMoved("problem.enrolment-over");
+            throw new StateConflict("problem.enrolment-over");
         }
         initiatives.requireActive(enrolment.initiative());
         return enrolment;
@@ -82,8 +82,8 @@ public class DecideEnrolment {
 
     private void end(Enrolment enrolment, EnrolmentStatus how, @Nullable String grounds) {
         Instant now = clock.instant();
-        table.end(enrolment.id(), how, currentActor.person(), now, grounds);
-        auditLog.ended(enrolment, how, currentActor.person(), now, grounds);
+        table.end(enrolment.id(), how, currentUser.person(), now, grounds);
+        auditLog.ended(enrolment, how, currentUser.person(), now, grounds);
         events.publishEvent(new EnrolmentDecided(
                 enrolment.id(),
                 enrolment.initiative(),

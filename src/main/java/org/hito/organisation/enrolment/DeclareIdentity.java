@@ -3,7 +3,7 @@ package org.hito.organisation.enrolment;
 import java.time.Clock;
 import java.util.UUID;
 import org.hito.initiative.Initiatives;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -15,19 +15,19 @@ public class DeclareIdentity {
     private final EnrolmentTable table;
     private final EnrolmentAuditWriter auditLog;
     private final Initiatives initiatives;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final Clock clock;
 
     DeclareIdentity(
             EnrolmentTable table,
             EnrolmentAuditWriter auditLog,
             Initiatives initiatives,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             Clock clock) {
         this.table = table;
         this.auditLog = auditLog;
         this.initiatives = initiatives;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.clock = clock;
     }
 
@@ -37,7 +37,7 @@ public class DeclareIdentity {
         initiatives.requireActive(enrolment.initiative());
         table.identified(id, primary, fit);
         var before = table.identity(enrolment.organisation()).orElse(null);
-        table.identity(enrolment.organisation(), primary, currentActor.person(), clock.instant());
+        table.identity(enrolment.organisation(), primary, currentUser.person(), clock.instant());
         auditLog.identified(enrolment, before, primary, fit);
     }
 }

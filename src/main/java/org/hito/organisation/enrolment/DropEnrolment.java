@@ -13,9 +13,9 @@ import org.hito.command.Redirect;
 import org.hito.command.ReasonRequest;
 import org.hito.initiative.InitiativeClosed;
 import org.hito.initiative.Initiatives;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.engine.Processes;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.event.EventListener;
@@ -39,7 +39,7 @@ public class DropEnrolment implements InputCommand<Enrolment, ReasonRequest, Non
     private final EnrolmentAuditWriter auditLog;
     private final Initiatives initiatives;
     private final Processes processes;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final Clock clock;
 
     DropEnrolment(
@@ -48,14 +48,14 @@ public class DropEnrolment implements InputCommand<Enrolment, ReasonRequest, Non
             EnrolmentAuditWriter auditLog,
             Initiatives initiatives,
             Processes processes,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             Clock clock) {
         this.table = table;
         this.enrolments = enrolments;
         this.auditLog = auditLog;
         this.initiatives = initiatives;
         this.processes = processes;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.clock = clock;
     }
 
@@ -67,7 +67,7 @@ public class DropEnrolment implements InputCommand<Enrolment, ReasonRequest, Non
     @Override
     public Permission precondition(Enrolment enrolment) {
         return Permission.granted()
-                .unless(!enrolment.living(), () -> new StateMoved("problem.enrolment-over"))
+                .unless(!enrolment.living(), () -> new StateConflict("problem.enrolment-over"))
                 .and(initiatives.status(enrolment.initiative()).work());
     }
 
@@ -75,7 +75,7 @@ public class DropEnrolment implements InputCommand<Enrolment, ReasonRequest, Non
     public None execute(Enrolment enrolment, ReasonRequest input, InputCheck check) {
         String grounds = check.grounds(input.grounds());
         check.validate();
-        end(enrolment, currentActor.person(), grounds);
+        end(enrolment, currentUser.person(), grounds);
         return None.NONE;
     }
 
@@ -92,7 +92,7 @@ public class DropEnrolment implements InputCommand<Enrolment, ReasonRequest, Non
 
     /** Drops the enrolment of a firm that was merged into one that already participates or is proposed. */
     void merged(Enrolment enrolment) {
-        drop(table.lock(enrolment.id()), currentActor.person(), null);
+        drop(table.lock(enrolment.id()), currentUser.person(), null);
     }
 
     /** Ends the requests and enrolments of a firm that is being annulled. */
@@ -100,7 +100,7 @@ public class DropEnrolment implements InputCommand<Enrolment, ReasonRequest, Non
     public void endAll(UUID firm, String grounds) {
         table.ofFirm(firm).stream()
                 .filter(Enrolment::living)
-                .forEach(it -> end(table.lock(it.id()), currentActor.person(), grounds));
+                .forEach(it -> end(table.lock(it.id()), currentUser.person(), grounds));
     }
 
     private void dropAll(UUID initiative) {

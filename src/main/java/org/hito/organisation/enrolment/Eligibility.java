@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import org.hito.organisation.register.ChainLink;
 import org.hito.organisation.register.Organisation;
-import org.hito.platform.SearchWords;
+import org.hito.platform.SearchPatterns;
 import org.hito.workflow.engine.Decisions.Evaluation;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +31,7 @@ public final class Eligibility {
             Organisation firm, @Nullable ChainLink chainLink, int otherInitiatives, Region region) {
         Map<String, Object> inputs = new LinkedHashMap<>();
         inputs.put("kind", firm.kind() == null ? "" : firm.kind().name());
-        inputs.put("municipality", firm.municipality() == null ? "" : SearchWords.plain(firm.municipality()));
+        inputs.put("municipality", firm.municipality() == null ? "" : SearchPatterns.plain(firm.municipality()));
         inputs.put(IN_REGION, region.contains(firm.municipality()));
         inputs.put("constituted", Boolean.TRUE.equals(firm.constituted()));
         inputs.put("chainLink", chainLink == null ? "" : chainLink.name());

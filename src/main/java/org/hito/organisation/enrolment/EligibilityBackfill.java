@@ -3,8 +3,8 @@ package org.hito.organisation.enrolment;
 import java.util.List;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.Organisations;
-import org.hito.platform.Actor;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.ActingUser;
+import org.hito.platform.CurrentUser;
 import org.hito.workflow.engine.Decisions;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.event.EventListener;
@@ -22,7 +22,7 @@ class EligibilityBackfill {
     private final EnrolmentAuditWriter auditLog;
     private final Organisations organisations;
     private final EligibilityRules eligibility;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final TransactionTemplate transaction;
 
     EligibilityBackfill(
@@ -30,13 +30,13 @@ class EligibilityBackfill {
             EnrolmentAuditWriter auditLog,
             Organisations organisations,
             EligibilityRules eligibility,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             TransactionTemplate transaction) {
         this.table = table;
         this.auditLog = auditLog;
         this.organisations = organisations;
         this.eligibility = eligibility;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.transaction = transaction;
     }
 
@@ -49,7 +49,7 @@ class EligibilityBackfill {
         List<Enrolment> unchecked = table.unchecked();
         if (!unchecked.isEmpty()) {
             EligibilityRules.Current rules = eligibility.current();
-            currentActor.as(Actor.PROCESS, () -> {
+            currentUser.as(ActingUser.PROCESS, () -> {
                 unchecked.forEach(it -> transaction.executeWithoutResult(status -> check(it, rules)));
                 return unchecked;
             });

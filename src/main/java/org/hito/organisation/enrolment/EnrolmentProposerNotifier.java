@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Team;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.workflow.task.Notices;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
@@ -22,13 +22,13 @@ class EnrolmentProposerNotifier {
     private final Notices notices;
     private final Initiatives initiatives;
     private final Team team;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
 
-    EnrolmentProposerNotifier(Notices notices, Initiatives initiatives, Team team, CurrentActor currentActor) {
+    EnrolmentProposerNotifier(Notices notices, Initiatives initiatives, Team team, CurrentUser currentUser) {
         this.notices = notices;
         this.initiatives = initiatives;
         this.team = team;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
     }
 
     @EventListener
@@ -36,7 +36,7 @@ class EnrolmentProposerNotifier {
     public void on(EnrolmentDecided event) {
         boolean there =
                 team.of(event.initiative()).stream().anyMatch(it -> it.person().equals(event.requestedBy()));
-        if (!there || event.requestedBy().equals(currentActor.get().person())) {
+        if (!there || event.requestedBy().equals(currentUser.get().person())) {
             return;
         }
         Map<String, Object> args = new LinkedHashMap<>();

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.hito.organisation.register.ChainLink;
 import org.hito.platform.NotFound;
-import org.hito.platform.ReadOnce;
+import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -78,7 +78,7 @@ class EnrolmentTable {
 
     /** Newest first. */
     List<Enrolment> of(UUID initiative) {
-        return ReadOnce.read(new OfInitiative(initiative), () -> jdbc.sql(
+        return RequestCache.read(new OfInitiative(initiative), () -> jdbc.sql(
                         SELECT + " WHERE e.initiative = ? AND " + notSuperseded("e") + NEWEST_FIRST)
                 .param(initiative)
                 .query(ROW)

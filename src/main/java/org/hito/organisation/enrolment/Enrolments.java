@@ -16,7 +16,7 @@ import org.hito.initiative.TeamRole;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
-import org.hito.platform.past.Past;
+import org.hito.platform.past.AsOfReader;
 import org.springframework.stereotype.Component;
 
 /** Reads enrolments, for anyone who sees their initiative. Its director and professional propose firms. */
@@ -28,7 +28,7 @@ public class Enrolments implements SubjectLoader<Enrolment> {
     private final InitiativeAccess access;
     private final Team team;
     private final People people;
-    private final Past past;
+    private final AsOfReader asOfReader;
 
     Enrolments(
             EnrolmentTable table,
@@ -36,13 +36,13 @@ public class Enrolments implements SubjectLoader<Enrolment> {
             InitiativeAccess access,
             Team team,
             People people,
-            Past past) {
+            AsOfReader asOfReader) {
         this.table = table;
         this.initiatives = initiatives;
         this.access = access;
         this.team = team;
         this.people = people;
-        this.past = past;
+        this.asOfReader = asOfReader;
     }
 
     /** The enrolments of an initiative that the current user sees, newest first. */
@@ -51,7 +51,7 @@ public class Enrolments implements SubjectLoader<Enrolment> {
     }
 
     public Enrolment visible(UUID id) {
-        return past.there("enrolment", id, () -> seen(table.get(id)));
+        return asOfReader.readExisting("enrolment", id, () -> seen(table.get(id)));
     }
 
     private Enrolment seen(Enrolment enrolment) {

@@ -11,9 +11,9 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamRole;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 
 /** Lets the director keep a firm that joined before eligibility was checked and does not meet the rules. */
 @CommandRoute(
@@ -30,7 +30,7 @@ public class KeepFirm implements InputCommand<Enrolment, ReasonRequest, None> {
     private final EnrolmentAuditWriter auditLog;
     private final Initiatives initiatives;
     private final InitiativeAccess access;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final Clock clock;
 
     KeepFirm(
@@ -38,13 +38,13 @@ public class KeepFirm implements InputCommand<Enrolment, ReasonRequest, None> {
             EnrolmentAuditWriter auditLog,
             Initiatives initiatives,
             InitiativeAccess access,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             Clock clock) {
         this.table = table;
         this.auditLog = auditLog;
         this.initiatives = initiatives;
         this.access = access;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.clock = clock;
     }
 
@@ -57,10 +57,10 @@ public class KeepFirm implements InputCommand<Enrolment, ReasonRequest, None> {
     @Override
     public Permission precondition(Enrolment enrolment) {
         if (enrolment.status() != EnrolmentStatus.TO_DECIDE) {
-            return Permission.granted().unless(true, () -> new StateMoved("problem.enrolment-over"));
+            return Permission.granted().unless(true, () -> new StateConflict("problem.enrolment-over"));
         }
         Initiative initiative = initiatives.get(enrolment.initiative());
-        return initiative.directing().equals(currentActor.person())
+        return initiative.directing().equals(currentUser.person())
                 ? initiative.status().work()
                 : Permission.granted().unless(true, () -> access.missingRoleError(initiative.id(), TeamRole.DIRECTOR));
     }
@@ -70,8 +70,8 @@ public class KeepFirm implements InputCommand<Enrolment, ReasonRequest, None> {
         String grounds = check.grounds(input.grounds());
         check.validate();
         Instant now = clock.instant();
-        table.end(enrolment.id(), EnrolmentStatus.ENROLLED, currentActor.person(), now, grounds);
-        auditLog.kept(enrolment, currentActor.person(), now, grounds);
+        table.end(enrolment.id(), EnrolmentStatus.ENROLLED, currentUser.person(), now, grounds);
+        auditLog.kept(enrolment, currentUser.person(), now, grounds);
         return None.NONE;
     }
 }

@@ -16,7 +16,7 @@ import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
 import org.hito.initiative.TeamAccess;
 import org.hito.organisation.register.ChainLink;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Rows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -32,7 +32,7 @@ class ListEnrolmentReversal implements ImportReversal {
     private final Admission admission;
     private final ParticipantUses uses;
     private final TeamAccess team;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final AuditLog auditLog;
 
     ListEnrolmentReversal(
@@ -42,7 +42,7 @@ class ListEnrolmentReversal implements ImportReversal {
             Admission admission,
             ParticipantUses uses,
             TeamAccess team,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             AuditLog auditLog) {
         this.jdbc = jdbc;
         this.enrolments = enrolments;
@@ -50,7 +50,7 @@ class ListEnrolmentReversal implements ImportReversal {
         this.admission = admission;
         this.uses = uses;
         this.team = team;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.auditLog = auditLog;
     }
 
@@ -104,7 +104,7 @@ class ListEnrolmentReversal implements ImportReversal {
 
     private void withdraw(ImportedParticipant actor, @Nullable Enrolment last, String grounds) {
         if (last != null && last.living()) {
-            drop.end(last, currentActor.person(), grounds);
+            drop.end(last, currentUser.person(), grounds);
         }
         // A departure that somebody recorded before the import stays.
         jdbc.sql(

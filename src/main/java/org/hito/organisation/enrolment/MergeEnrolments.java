@@ -7,8 +7,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
-import org.hito.platform.CurrentActor;
-import org.hito.platform.StateMoved;
+import org.hito.platform.CurrentUser;
+import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -22,7 +22,7 @@ public class MergeEnrolments {
     private final DropEnrolment drop;
     private final EnrolmentAuditWriter auditLog;
     private final Initiatives initiatives;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final Clock clock;
 
     MergeEnrolments(
@@ -30,13 +30,13 @@ public class MergeEnrolments {
             DropEnrolment drop,
             EnrolmentAuditWriter auditLog,
             Initiatives initiatives,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             Clock clock) {
         this.table = table;
         this.drop = drop;
         this.auditLog = auditLog;
         this.initiatives = initiatives;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.clock = clock;
     }
 
@@ -57,7 +57,7 @@ public class MergeEnrolments {
      * Of two enrolments in the same initiative, keeps the decided one, or else the survivor's.
      *
      * @param primary the merged firm's primary initiative, if none was declared yet
-     * @throws StateMoved with more than two initiatives, or two and no primary one
+     * @throws StateConflict with more than two initiatives, or two and no primary one
      */
     @Transactional(propagation = Propagation.MANDATORY)
     public void beforeMerge(UUID merged, UUID survivor, @Nullable UUID primary) {
@@ -65,11 +65,11 @@ public class MergeEnrolments {
         List<Enrolment> staying = living(survivor);
         List<UUID> all = initiatives(Stream.concat(going.stream(), staying.stream()));
         if (all.size() > Eligibility.MOST_INITIATIVES) {
-            throw new StateMoved("problem.merge-too-many", names(all));
+            throw new StateConflict("problem.merge-too-many", names(all));
         }
         List<UUID> missing = identities(merged, survivor, all);
         if (!missing.isEmpty() && !missing.contains(primary)) {
-            throw new StateMoved("problem.merge-identity", names(missing));
+            throw new StateConflict("problem.merge-identity", names(missing));
         }
         var kept = staying.stream().collect(Collectors.toMap(Enrolment::initiative, it -> it));
         for (Enrolment it : going) {
@@ -84,7 +84,7 @@ public class MergeEnrolments {
     }
 
     private void declare(UUID survivor, UUID primary, Stream<Enrolment> both) {
-        table.identity(survivor, primary, currentActor.person(), clock.instant());
+        table.identity(survivor, primary, currentUser.person(), clock.instant());
         both.filter(it -> it.initiative().equals(primary))
                 .findFirst()
                 .ifPresent(it -> auditLog.identified(it, null, primary, null));

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.hito.platform.BadInput;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 import org.jspecify.annotations.Nullable;
 
 /** The municipalities in which a firm must be to take part. An empty region admits every municipality. */
@@ -57,7 +57,7 @@ public final class Region {
     }
 
     private static String key(String municipality) {
-        return PlainName.of(municipality).replaceFirst(" d ?c$", "");
+        return NameNormaliser.of(municipality).replaceFirst(" d ?c$", "");
     }
 
     public boolean isUnrestricted() {

@@ -17,7 +17,7 @@ import org.hito.organisation.register.Organisations;
 import org.hito.organisation.register.TaxIdRule;
 import org.hito.platform.Ids;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.platform.TaxId;
 import org.hito.workflow.engine.Processes;
 import org.hito.workflow.task.Answers;
@@ -136,7 +136,7 @@ public class RequestEnrolment implements FormCommand<Initiative, Enrolment> {
         try {
             table.add(made);
         } catch (DuplicateKeyException twice) {
-            throw StateMoved.slip("problem.enrolment-twice", firm.name());
+            throw StateConflict.harmless("problem.enrolment-twice", firm.name());
         }
         auditLog.requested(made);
         processes.start(PROCESS, made.id().toString(), Map.of("initiativeId", initiative.toString()));

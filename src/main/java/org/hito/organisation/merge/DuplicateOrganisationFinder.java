@@ -5,7 +5,7 @@ import java.util.UUID;
 import org.hito.organisation.register.ContributionHistory;
 import org.hito.organisation.register.Organisations;
 import org.hito.organisation.register.ServiceHistory;
-import org.hito.platform.PastMoment;
+import org.hito.platform.AsOfTime;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -69,7 +69,7 @@ public class DuplicateOrganisationFinder {
     }
 
     private int compare() {
-        if (PastMoment.read() != null) {
+        if (AsOfTime.read() != null) {
             // Comparing stores its results, and the past is read-only.
             return 0;
         }

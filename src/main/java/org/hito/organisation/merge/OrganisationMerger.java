@@ -11,7 +11,7 @@ import org.hito.organisation.enrolment.MergeEnrolments;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.Organisations;
 import org.hito.platform.BadInput;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.stereotype.Component;
@@ -75,7 +75,7 @@ public class OrganisationMerger {
     private Organisation living(UUID id) {
         Organisation organisation = organisations.get(id);
         if (organisations.mergedInto(id).isPresent()) {
-            throw StateMoved.slip("problem.merged-already", organisation.name());
+            throw StateConflict.harmless("problem.merged-already", organisation.name());
         }
         return organisation;
     }
@@ -84,7 +84,7 @@ public class OrganisationMerger {
         try {
             return table.move(merged, survivor);
         } catch (DuplicateKeyException both) {
-            throw new StateMoved("problem.merge-both");
+            throw new StateConflict("problem.merge-both");
         }
     }
 }

@@ -19,7 +19,7 @@ import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.TimelineEntry;
 import org.hito.organisation.register.TimelineKind;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -118,7 +118,7 @@ public class FirmProfiles {
         Map<String, List<String>> byName = parts.stream()
                 .flatMap(it -> it.section().others().stream())
                 .map(RelatedOrganisation::name)
-                .collect(Collectors.groupingBy(PlainName::of, LinkedHashMap::new, Collectors.toList()));
+                .collect(Collectors.groupingBy(NameNormaliser::of, LinkedHashMap::new, Collectors.toList()));
         if (byName.isEmpty()) {
             return Optional.empty();
         }

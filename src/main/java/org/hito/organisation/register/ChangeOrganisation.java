@@ -9,7 +9,7 @@ import org.hito.command.CommandRoute;
 import org.hito.command.Edit;
 import org.hito.command.Versioned;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
@@ -101,7 +101,7 @@ public class ChangeOrganisation
     @Override
     public Organisation execute(Organisation before, FormInput input) {
         if (organisations.mergedInto(before.id()).isPresent()) {
-            throw StateMoved.slip("problem.merged-already", before.name());
+            throw StateConflict.harmless("problem.merged-already", before.name());
         }
         Organisation after = form.validate(input, before.id());
         organisations.change(before, after);

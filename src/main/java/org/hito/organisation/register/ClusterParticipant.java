@@ -3,7 +3,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 
 import java.util.Objects;
 import java.util.UUID;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,7 +49,7 @@ public record ClusterParticipant(
 
     /** Normalises a name by ignoring case, accents, spaces and punctuation. */
     public static String normalised(String name) {
-        return PlainName.of(name);
+        return NameNormaliser.of(name);
     }
 
     private static <T> @Nullable T later(@Nullable T told, @Nullable T known) {

@@ -8,7 +8,7 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.MergedOrganisationIds;
 import org.hito.audit.record.AuditedRows;
-import org.hito.platform.PastMoment;
+import org.hito.platform.AsOfTime;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -33,7 +33,7 @@ class FirmAccountRecords implements RecordDeclaration {
 
     private List<Comparison> comparisons() {
         // People always show their current state, even with an as-of date.
-        return PastMoment.read() != null
+        return AsOfTime.read() != null
                 ? List.of()
                 : List.of(
                         firms("SELECT id AS person, organisation FROM person"),

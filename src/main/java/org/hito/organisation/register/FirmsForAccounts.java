@@ -21,7 +21,7 @@ class FirmsForAccounts implements FirmNames {
     @Override
     public Optional<Firm> find(String typed) {
         return TaxId.read(typed)
-                .filter(TaxId.Typed::right)
+                .filter(TaxId.Typed::hasValidCheckDigit)
                 .map(TaxId.Typed::taxId)
                 .flatMap(table::byTaxId)
                 .or(() -> table.byName(ClusterParticipant.normalised(typed)))

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -85,7 +85,7 @@ class OrganisationBatchTable {
                 .param(
                         "bare",
                         names.stream()
-                                .map(it -> PlainName.withoutLegalForm(it).replace(" ", ""))
+                                .map(it -> NameNormaliser.withoutLegalForm(it).replace(" ", ""))
                                 .toArray(String[]::new))
                 .query(row -> {
                     found.put(row.getString("asked"), OrganisationTable.row(row, 0));

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.platform.Cursor;
-import org.hito.platform.SearchWords;
+import org.hito.platform.SearchPatterns;
 import org.hito.platform.TaxId;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -25,9 +25,9 @@ class OrganisationList {
     List<Organisation> page(OrganisationFilter filter, @Nullable Cursor after, int rows) {
         String digits = filter.text().replaceAll("[.\\s-]", "");
         String name = ClusterParticipant.normalised(filter.text());
-        String longest = SearchWords.longest(name);
+        String longest = SearchPatterns.longest(name);
         var query = jdbc.sql("SELECT * FROM organisation o WHERE merged_into IS NULL AND ("
-                        + (SearchWords.isIndexed(longest) ? "name_key LIKE :longest AND " : "")
+                        + (SearchPatterns.isIndexed(longest) ? "name_key LIKE :longest AND " : "")
                         + "name_key LIKE ALL (:words)"
                         + (digits.matches("[0-9]{3,11}")
                                 ? " OR tax_id LIKE :digits || '%' OR :digits LIKE tax_id || '_'"
@@ -42,7 +42,7 @@ class OrganisationList {
                         + (filter.taxId() == null ? "" : " AND id = CAST(:numbered AS uuid)")
                         + (after == null ? "" : " AND (name_key, id) > (:key, :id)")
                         + " ORDER BY name_key, id LIMIT :rows")
-                .param("words", SearchWords.all(name))
+                .param("words", SearchPatterns.all(name))
                 .param("longest", longest)
                 .param("digits", digits)
                 .param("kind", name(filter.kind()))
@@ -59,7 +59,7 @@ class OrganisationList {
     private @Nullable UUID withTaxId(@Nullable String typed) {
         return Optional.ofNullable(typed)
                 .flatMap(TaxId::read)
-                .filter(TaxId.Typed::right)
+                .filter(TaxId.Typed::hasValidCheckDigit)
                 .flatMap(it -> table.byTaxId(it.taxId()))
                 .map(Organisation::id)
                 .orElse(null);

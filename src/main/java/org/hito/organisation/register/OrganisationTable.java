@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.form.FormOption;
-import org.hito.platform.PlainName;
-import org.hito.platform.ReadOnce;
-import org.hito.platform.StoredWord;
+import org.hito.platform.NameNormaliser;
+import org.hito.platform.RequestCache;
+import org.hito.platform.StoredEnum;
 import org.hito.platform.TaxId;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -43,7 +43,7 @@ class OrganisationTable {
     }
 
     Optional<Organisation> find(UUID id) {
-        return ReadOnce.read(new One(id), () -> jdbc.sql("SELECT * FROM organisation WHERE id = ?")
+        return RequestCache.read(new One(id), () -> jdbc.sql("SELECT * FROM organisation WHERE id = ?")
                 .param(id)
                 .query(OrganisationTable::row)
                 .optional());
@@ -95,8 +95,8 @@ class OrganisationTable {
                             AND replace(regexp_replace(name_key, :legalForm, ''), ' ', '') = :bare)
                         LIMIT 2
                         """)
-                .param("bare", PlainName.withoutLegalForm(nameKey).replace(" ", ""))
-                .param("legalForm", PlainName.LEGAL_FORM)
+                .param("bare", NameNormaliser.withoutLegalForm(nameKey).replace(" ", ""))
+                .param("legalForm", NameNormaliser.LEGAL_FORM)
                 .query(OrganisationTable::row)
                 .list();
         return found.size() == 1 ? Optional.of(found.get(0)) : Optional.empty();
@@ -183,7 +183,7 @@ class OrganisationTable {
 
     /** Initiatives in which it takes part. */
     List<UUID> initiatives(UUID organisation) {
-        return ReadOnce.read(new TakesPart(organisation), () -> jdbc.sql(
+        return RequestCache.read(new TakesPart(organisation), () -> jdbc.sql(
                         "SELECT initiative FROM actor WHERE organisation = ? ORDER BY initiative")
                 .param(organisation)
                 .query(UUID.class)
@@ -227,10 +227,10 @@ class OrganisationTable {
                 row.getObject("id", UUID.class),
                 row.getString("name"),
                 taxId == null ? null : new TaxId(taxId),
-                kind == null ? null : StoredWord.of(ActorKind.class, kind),
-                size == null ? null : StoredWord.of(FirmSize.class, size),
+                kind == null ? null : StoredEnum.of(ActorKind.class, kind),
+                size == null ? null : StoredEnum.of(FirmSize.class, size),
                 Arrays.stream((String[]) links.getArray())
-                        .flatMap(it -> StoredWord.known(ChainLink.class, it).stream())
+                        .flatMap(it -> StoredEnum.find(ChainLink.class, it).stream())
                         .toList(),
                 row.getBoolean("anchor"),
                 row.getObject("constituted", Boolean.class),

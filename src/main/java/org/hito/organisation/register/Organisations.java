@@ -31,7 +31,7 @@ import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
 import org.hito.platform.Permission;
 import org.hito.platform.TaxId;
-import org.hito.platform.past.Past;
+import org.hito.platform.past.AsOfReader;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -62,7 +62,7 @@ public class Organisations implements SubjectLoader<Organisation> {
     private final People people;
     private final AuditLog auditLog;
     private final Clock clock;
-    private final Past past;
+    private final AsOfReader asOfReader;
 
     Organisations(
             OrganisationTable table,
@@ -74,7 +74,7 @@ public class Organisations implements SubjectLoader<Organisation> {
             People people,
             AuditLog auditLog,
             Clock clock,
-            Past past) {
+            AsOfReader asOfReader) {
         this.table = table;
         this.list = list;
         this.formerNames = formerNames;
@@ -84,7 +84,7 @@ public class Organisations implements SubjectLoader<Organisation> {
         this.people = people;
         this.auditLog = auditLog;
         this.clock = clock;
-        this.past = past;
+        this.asOfReader = asOfReader;
     }
 
     /** Whether the current user may change the register. */
@@ -144,7 +144,7 @@ public class Organisations implements SubjectLoader<Organisation> {
 
     public Organisation get(UUID id) {
         requireReader();
-        return past.there("organisation", "id", id, () -> known(id));
+        return asOfReader.readExisting("organisation", "id", id, () -> known(id));
     }
 
     /** Loads an organisation without an access check, for process steps that have no user. */
@@ -170,7 +170,7 @@ public class Organisations implements SubjectLoader<Organisation> {
     /** The name of the organisation with this tax id, check digit included. */
     public Optional<String> withTaxId(String typed) {
         return TaxId.read(typed)
-                .filter(TaxId.Typed::right)
+                .filter(TaxId.Typed::hasValidCheckDigit)
                 .map(TaxId.Typed::taxId)
                 .flatMap(table::byTaxId)
                 .map(Organisation::name);

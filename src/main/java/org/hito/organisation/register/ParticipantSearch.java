@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.initiative.InitiativeAccess;
-import org.hito.platform.PlainName;
-import org.hito.platform.SearchWords;
+import org.hito.platform.NameNormaliser;
+import org.hito.platform.SearchPatterns;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -50,7 +50,7 @@ public class ParticipantSearch {
      * there are many matches, the prefix matches are read first and the others only fill the remaining space.
      */
     public List<Found> find(String text, int limit) {
-        UUID[] few = few(SearchWords.telling(text));
+        UUID[] few = few(SearchPatterns.mostSelective(text));
         if (few.length == 0) {
             return List.of();
         }
@@ -69,8 +69,8 @@ public class ParticipantSearch {
         return access.bind(
                         jdbc.sql(FOUND.formatted(InitiativeAccess.SEES_ANY, which, order, InitiativeAccess.SEEN, way)))
                 .param("few", few)
-                .param("begin", PlainName.of(text))
-                .param("words", SearchWords.all(text))
+                .param("begin", NameNormaliser.of(text))
+                .param("words", SearchPatterns.all(text))
                 .param("limit", limit)
                 .query(Found.class)
                 .list();
@@ -79,7 +79,7 @@ public class ParticipantSearch {
     /** The ids that match all search terms, limited to {@code FEW} + 1. */
     private UUID[] few(List<String> words) {
         return jdbc.sql(words.stream()
-                        .map(it -> " AND " + SearchWords.against("name_key", it) + " LIKE ?")
+                        .map(it -> " AND " + SearchPatterns.columnFor("name_key", it) + " LIKE ?")
                         .collect(Collectors.joining("", "SELECT id FROM actor WHERE true", " LIMIT " + (FEW + 1))))
                 .params(words)
                 .query(UUID.class)

@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.form.FieldError;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 import org.hito.platform.TaxId;
 import org.hito.workflow.task.Answers;
 import org.springframework.stereotype.Component;
@@ -55,7 +55,7 @@ public class ParticipantTaxIds {
         }
         Organisation holder = table.byTaxId(taxId).orElse(null);
         String used = holder == null ? name : holder.name();
-        boolean conflict = !taxId.equals(earlier.computeIfAbsent(PlainName.withoutLegalForm(name), it -> taxId))
+        boolean conflict = !taxId.equals(earlier.computeIfAbsent(NameNormaliser.withoutLegalForm(name), it -> taxId))
                 || table.byName(ClusterParticipant.normalised(used))
                         .filter(it ->
                                 holder == null ? it.taxId() != null : !it.id().equals(holder.id()))

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 import org.hito.platform.TaxId;
 import org.springframework.stereotype.Component;
 
@@ -28,13 +28,13 @@ public class RegisterPreview {
     public List<Organisation> after(UUID initiative, List<OrganisationFacts> rows) {
         Map<String, Organisation> byName = new HashMap<>(byFormerName(initiative));
         byName.putAll(
-                table.matching(rows.stream().map(it -> PlainName.of(it.name())).toList()));
+                table.matching(rows.stream().map(it -> NameNormaliser.of(it.name())).toList()));
         Map<String, Organisation> byTaxId =
                 table.organisationsByTaxId(rows.stream().flatMap(it -> taxId(it).stream()).toList());
         return rows.stream()
                 .map(row -> taxId(row)
                         .map(byTaxId::get)
-                        .orElseGet(() -> byName.getOrDefault(PlainName.of(row.name()), Organisation.named(row.name())))
+                        .orElseGet(() -> byName.getOrDefault(NameNormaliser.of(row.name()), Organisation.named(row.name())))
                         .completedWith(row))
                 .toList();
     }
@@ -54,7 +54,7 @@ public class RegisterPreview {
     }
 
     private static Optional<String> taxId(OrganisationFacts row) {
-        return TaxId.read(row.name()).filter(TaxId.Typed::right).map(it -> it.taxId()
+        return TaxId.read(row.name()).filter(TaxId.Typed::hasValidCheckDigit).map(it -> it.taxId()
                 .digits());
     }
 }

@@ -21,7 +21,7 @@ public final class TaxIdRule {
             return Optional.of(new FieldError(FIELD, "pattern", Map.of("kind", "zeros")));
         }
         return TaxId.read(typed)
-                .filter(it -> !it.right())
+                .filter(it -> !it.hasValidCheckDigit())
                 .map(it -> new FieldError(
                         FIELD,
                         "pattern",

@@ -32,7 +32,7 @@ import org.hito.organisation.register.OrganisationBatches;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.spreadsheet.upload.ImportProgress;
 import org.hito.spreadsheet.upload.UploadStore;
 import org.jspecify.annotations.Nullable;
@@ -146,7 +146,7 @@ public class ConfirmImport implements InputCommand<OrganisationImport, ConfirmIm
         try (ImportProgress.Task running = progress.begin(file.fileName())) {
             running.expect(file.good());
             if (!Boolean.TRUE.equals(transaction.execute(status -> confirm(file.id(), input, consent, running)))) {
-                throw StateMoved.slip("problem.actor-import-moved");
+                throw StateConflict.harmless("problem.actor-import-moved");
             }
         }
         return imports.get(file.id());
@@ -208,7 +208,7 @@ public class ConfirmImport implements InputCommand<OrganisationImport, ConfirmIm
             items.accept(details.recordContacts(file, consent));
         }
         if (batches.counts(batch).isEmpty()) {
-            throw StateMoved.slip("problem.actor-import-nothing");
+            throw StateConflict.harmless("problem.actor-import-nothing");
         }
         finish(file, batch, file.good() - (withoutSimilar ? file.similar() : 0));
         return true;

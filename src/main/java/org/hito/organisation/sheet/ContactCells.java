@@ -9,7 +9,7 @@ import org.hito.form.FormValidationResult;
 import org.hito.form.FormSchema;
 import org.hito.organisation.contact.ContactPerson;
 import org.hito.organisation.sheet.HeadingKeywordMatcher.Topic;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 import org.hito.spreadsheet.mapping.MappedSheet;
 import org.hito.spreadsheet.table.Cell;
 import org.hito.spreadsheet.table.CellError;
@@ -98,7 +98,7 @@ final class ContactCells {
                 .map(it -> text(line.typed(it)))
                 .collect(Collectors.joining(" "))
                 .strip();
-        return (" " + PlainName.of(name)).endsWith(" " + PlainName.of(surnames))
+        return (" " + NameNormaliser.of(name)).endsWith(" " + NameNormaliser.of(surnames))
                 ? name
                 : (name + " " + surnames).strip();
     }

@@ -7,7 +7,7 @@ import java.util.function.Predicate;
 import org.hito.organisation.register.ChainLink;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.RegisterActorForm;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,12 +42,12 @@ public record Correction(UUID organisation, RegisterActorForm told, boolean kind
     }
 
     private static @Nullable String town(@Nullable String before, @Nullable String said) {
-        return said == null || before != null && PlainName.of(before).equals(PlainName.of(said)) ? before : said;
+        return said == null || before != null && NameNormaliser.of(before).equals(NameNormaliser.of(said)) ? before : said;
     }
 
     private static boolean alike(String before, String said) {
-        return PlainName.withoutLegalForm(before)
+        return NameNormaliser.withoutLegalForm(before)
                 .replace(" ", "")
-                .equals(PlainName.withoutLegalForm(said).replace(" ", ""));
+                .equals(NameNormaliser.withoutLegalForm(said).replace(" ", ""));
     }
 }

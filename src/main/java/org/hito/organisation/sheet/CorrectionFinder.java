@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.OrganisationBatches;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 import org.hito.platform.TaxId;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -41,7 +41,7 @@ class CorrectionFinder {
                 .toList());
         Map<String, Organisation> named = new HashMap<>();
         register.named(good.stream().map(CorrectionFinder::name).toList())
-                .forEach(it -> named.putIfAbsent(PlainName.of(it.name()), it));
+                .forEach(it -> named.putIfAbsent(NameNormaliser.of(it.name()), it));
         Found found = new Found(new HashMap<>(), new HashMap<>());
         for (ImportLine line : good) {
             Organisation byNumber = numbered.get(taxId(line));
@@ -66,7 +66,7 @@ class CorrectionFinder {
     }
 
     private static String name(ImportLine line) {
-        return PlainName.of(Objects.requireNonNull(line.name()));
+        return NameNormaliser.of(Objects.requireNonNull(line.name()));
     }
 
     private static @Nullable String taxId(ImportLine line) {

@@ -13,7 +13,7 @@ import org.hito.organisation.register.ClusterParticipant;
 import org.hito.organisation.register.RegisterActorForm;
 import org.hito.organisation.register.OrganisationBatches;
 import org.hito.organisation.register.TaxIdRule;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 import org.hito.platform.TaxId;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.function.SingletonSupplier;
@@ -53,7 +53,7 @@ final class DuplicateLineFinder {
                     if (!line.isValid()) {
                         return line;
                     }
-                    String bare = PlainName.withoutLegalForm(name(line));
+                    String bare = NameNormaliser.withoutLegalForm(name(line));
                     String earlier = seenBareNames.putIfAbsent(bare, Objects.requireNonNull(line.name()));
                     String other = registeredNames.get().apply(name(line)).orElse(earlier);
                     return other == null ? line : line.withSimilar(other);

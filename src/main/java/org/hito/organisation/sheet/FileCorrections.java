@@ -17,7 +17,7 @@ import org.hito.organisation.correction.ImportedOrganisations;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.OrganisationBatches;
 import org.hito.platform.PageOf;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.platform.TaxId;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -108,7 +108,7 @@ public class FileCorrections {
             found.compareAndSet(false, !lines.isEmpty());
         });
         if (!found.get()) {
-            throw StateMoved.slip("problem.actor-import-no-correction");
+            throw StateConflict.harmless("problem.actor-import-no-correction");
         }
         table.batch(id, batch);
         return imports.get(id);
@@ -134,7 +134,7 @@ public class FileCorrections {
         if (taxId != null && !taxId.equals(before.taxId())) {
             Organisation other = register.numbered(List.of(taxId.digits())).get(taxId.digits());
             if (other != null) {
-                throw StateMoved.slip("problem.actor-import-tax-id-taken", taxId.toString(), other.name());
+                throw StateConflict.harmless("problem.actor-import-tax-id-taken", taxId.toString(), other.name());
             }
         }
         return imported.correct(before, after);

@@ -4,7 +4,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 import org.hito.spreadsheet.mapping.Vocabulary;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
@@ -56,6 +56,6 @@ class HeadingKeywordMatcher {
 
     /** Microsoft Forms numbers a repeated question, as in "Correo electrónico2". */
     private static String spaced(String text) {
-        return " " + PlainName.of(text).replaceAll("(?<=\\p{L})(?=[0-9])", " ") + " ";
+        return " " + NameNormaliser.of(text).replaceAll("(?<=\\p{L})(?=[0-9])", " ") + " ";
     }
 }

@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 import org.hito.form.FieldError;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.platform.web.XlsxText;
 import org.hito.spreadsheet.table.Sheet;
 import org.springframework.context.MessageSource;
@@ -40,7 +40,7 @@ public class ImportErrorWorkbook {
 
     public byte[] of(OrganisationImport read, Locale locale) throws IOException {
         if (read.file() == null) {
-            throw StateMoved.slip("problem.actor-import-file-gone");
+            throw StateConflict.harmless("problem.actor-import-file-gone");
         }
         Sheet sheet = importer.sheet(read.file());
         Map<Integer, ImportLine> wrong =

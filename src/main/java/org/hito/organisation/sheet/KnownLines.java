@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.OrganisationBatches;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 import org.hito.platform.TaxId;
 import org.hito.spreadsheet.table.Sheet;
 import org.jspecify.annotations.Nullable;
@@ -33,10 +33,10 @@ class KnownLines {
     /** The organisation of each such row, by its number. */
     Map<Integer, UUID> of(List<Sheet.Line> lines, Columns columns) {
         Map<String, List<Sheet.Line>> byName =
-                lines.stream().collect(Collectors.groupingBy(it -> PlainName.of(columns.of(it, Column.NAME))));
+                lines.stream().collect(Collectors.groupingBy(it -> NameNormaliser.of(columns.of(it, Column.NAME))));
         Map<Integer, UUID> found = new HashMap<>();
         for (Organisation known : register.namedIncludingMerged(byName.keySet())) {
-            byName.getOrDefault(PlainName.of(known.name()), List.of()).stream()
+            byName.getOrDefault(NameNormaliser.of(known.name()), List.of()).stream()
                     .filter(line -> Stream.of(Column.values())
                             .filter(columns::has)
                             .allMatch(it -> agrees(line, columns, it, known)))
@@ -78,6 +78,6 @@ class KnownLines {
     }
 
     private static String letters(String text) {
-        return PlainName.of(text).replace(" ", "");
+        return NameNormaliser.of(text).replace(" ", "");
     }
 }

@@ -11,7 +11,7 @@ import org.hito.organisation.register.Organisations;
 import org.hito.platform.Cursor;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -86,7 +86,7 @@ public class OrganisationImportTable implements SubjectLoader<OrganisationImport
 
     static void mustBeOpen(OrganisationImport read) {
         if (!read.open()) {
-            throw StateMoved.slip("problem.actor-import-done");
+            throw StateConflict.harmless("problem.actor-import-done");
         }
     }
 

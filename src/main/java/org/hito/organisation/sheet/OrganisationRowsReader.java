@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.hito.form.FormField;
 import org.hito.form.FormOption;
 import org.hito.organisation.register.ActorKind;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 import org.hito.spreadsheet.file.SheetReader;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.ImportWarning;
@@ -57,12 +57,12 @@ public class OrganisationRowsReader {
         List<FormField> fields = FormField.flatten(list.children());
         boolean asksKind = fields.stream().anyMatch(it -> it.key().equals(KIND));
         Set<String> names = new HashSet<>();
-        existing.forEach(it -> names.add(PlainName.of(it.path(NAME).asString(""))));
+        existing.forEach(it -> names.add(NameNormaliser.of(it.path(NAME).asString(""))));
         List<Map<String, String>> rows = new ArrayList<>();
         List<ProblemGroup.Occurrence> problems = new ArrayList<>();
         for (Sheet.Line line : mapping.sheet().sheet().lines()) {
             String name = mapping.sheet().cell(line, NAME).text();
-            if (!name.isEmpty() && !CellError.is(name) && !names.add(PlainName.of(name))) {
+            if (!name.isEmpty() && !CellError.is(name) && !names.add(NameNormaliser.of(name))) {
                 problems.add(new ProblemGroup.Occurrence(line.number(), "", "grid.duplicate", name));
                 continue;
             }
@@ -123,13 +123,13 @@ public class OrganisationRowsReader {
     /** The option with this code or label, or else the only one whose label contains these words. */
     private Optional<String> option(FormField field, String cell) {
         List<String> codes = List.of(words.kind(cell), words.size(cell), String.join(",", words.links(cell)));
-        String typed = PlainName.of(cell);
+        String typed = NameNormaliser.of(cell);
         List<FormOption> partial = field.options().stream()
-                .filter(it -> (" " + PlainName.of(it.label()) + " ").contains(" " + typed + " "))
+                .filter(it -> (" " + NameNormaliser.of(it.label()) + " ").contains(" " + typed + " "))
                 .toList();
         return field.options().stream()
                 .filter(it ->
-                        codes.contains(it.value()) || PlainName.of(it.label()).equals(typed))
+                        codes.contains(it.value()) || NameNormaliser.of(it.label()).equals(typed))
                 .findFirst()
                 .or(() -> partial.size() == 1 ? Optional.of(partial.get(0)) : Optional.empty())
                 .map(FormOption::value);

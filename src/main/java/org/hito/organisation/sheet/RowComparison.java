@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 import org.hito.spreadsheet.table.Sheet;
 import org.jspecify.annotations.Nullable;
 
@@ -90,7 +90,7 @@ final class RowComparison {
 
     private static String identity(ImportLine line) {
         return line.taxId() + " "
-                + PlainName.withoutLegalForm(Objects.requireNonNull(line.name()))
+                + NameNormaliser.withoutLegalForm(Objects.requireNonNull(line.name()))
                         .replace(" ", "");
     }
 

@@ -19,7 +19,7 @@ import java.util.zip.CheckedInputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
-import org.hito.platform.backup.BackupContents.Table;
+import org.hito.platform.backup.BackupManifest.Table;
 import org.hito.platform.startup.ProgramVersion;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
@@ -38,10 +38,10 @@ public final class BackupFile implements AutoCloseable {
     private static final String PROOFS = "checkpoints/";
 
     private final ZipFile zip;
-    private final BackupContents contents;
+    private final BackupManifest contents;
     private final EvidenceStore evidence;
 
-    private BackupFile(ZipFile zip, BackupContents contents, EvidenceStore evidence) {
+    private BackupFile(ZipFile zip, BackupManifest contents, EvidenceStore evidence) {
         this.zip = zip;
         this.contents = contents;
         this.evidence = evidence;
@@ -70,19 +70,19 @@ public final class BackupFile implements AutoCloseable {
         }
     }
 
-    private static BackupContents contents(ZipFile zip, Path file) throws IOException {
+    private static BackupManifest contents(ZipFile zip, Path file) throws IOException {
         ZipEntry entry = zip.getEntry(CONTENTS);
         if (entry == null) {
             throw new BackupFailed("%s is no backup of Hito: it has no %s.".formatted(file, CONTENTS));
         }
-        BackupContents contents;
+        BackupManifest contents;
         try (InputStream in = checked(zip, entry)) {
-            contents = JsonMapper.builder().build().readValue(in.readAllBytes(), BackupContents.class);
+            contents = JsonMapper.builder().build().readValue(in.readAllBytes(), BackupManifest.class);
         } catch (JacksonException e) {
             throw new BackupFailed("%s is no backup of Hito: its %s says nothing.".formatted(file, CONTENTS), e);
         }
         Set<String> unknown = Schema.unknown(contents.migrations());
-        if (contents.format() > BackupContents.SHARED_EVIDENCE || !unknown.isEmpty()) {
+        if (contents.format() > BackupManifest.SHARED_EVIDENCE || !unknown.isEmpty()) {
             throw new BackupFailed(
                     "The backup %s was written by Hito %s, and this is the older %s: restore it with Hito %s or newer."
                             .formatted(file, contents.version(), ProgramVersion.current(), contents.version()));
@@ -90,7 +90,7 @@ public final class BackupFile implements AutoCloseable {
         return contents;
     }
 
-    public BackupContents contents() {
+    public BackupManifest contents() {
         return contents;
     }
 
@@ -114,21 +114,21 @@ public final class BackupFile implements AutoCloseable {
     }
 
     /** Refuses a restore into an embedded database that the disk cannot hold. */
-    public void enoughRoom(Path folder) throws IOException {
+    public void requireDiskSpace(Path folder) throws IOException {
         long shared = 0;
         for (String sha256 : sharedEvidence()) {
             shared += evidence.file(sha256).toFile().length();
         }
-        enoughRoom(folder, shared + shared / 10);
+        requireDiskSpace(folder, shared + shared / 10);
     }
 
     /** A trial does not load shared evidence files. */
-    public void enoughRoomForTrial(Path folder) throws IOException {
-        enoughRoom(folder, 0);
+    public void requireDiskSpaceForTrial(Path folder) throws IOException {
+        requireDiskSpace(folder, 0);
     }
 
     /** Rows take about as much again for their indexes. Evidence files take little more than half of their hexadecimal text. */
-    private void enoughRoom(Path folder, long more) throws IOException {
+    private void requireDiskSpace(Path folder, long more) throws IOException {
         long needed = more
                 + zip.stream()
                         .mapToLong(it ->
@@ -170,12 +170,12 @@ public final class BackupFile implements AutoCloseable {
 
     /** Extracts the checkpoints into their folder under {@code data}. */
     public void unpackCheckpoints(Path data) throws IOException {
-        Path folder = Files.createDirectories(data.resolve(PROOFS), OwnerOnly.folder());
+        Path folder = Files.createDirectories(data.resolve(PROOFS), OwnerOnlyPermissions.folder());
         for (ZipEntry entry : Collections.list(zip.entries())) {
             if (entry.getName().startsWith(PROOFS)) {
                 Path file =
                         folder.resolve(Path.of(entry.getName()).getFileName().toString());
-                Files.createFile(file, OwnerOnly.file());
+                Files.createFile(file, OwnerOnlyPermissions.file());
                 try (InputStream in = zip.getInputStream(entry);
                         var out = Files.newOutputStream(file)) {
                     in.transferTo(out);
@@ -189,7 +189,7 @@ public final class BackupFile implements AutoCloseable {
         ZipEntry entry = zip.getEntry(ERASURES);
         Path file = data.resolve(ERASURES);
         if (entry != null && !Files.exists(file)) {
-            Files.createFile(file, OwnerOnly.file());
+            Files.createFile(file, OwnerOnlyPermissions.file());
             try (InputStream in = checked(zip, entry);
                     var out = Files.newOutputStream(file)) {
                 in.transferTo(out);
@@ -197,7 +197,7 @@ public final class BackupFile implements AutoCloseable {
         }
     }
 
-    static String place(Connection connection, Table table) throws SQLException {
+    static String qualifiedName(Connection connection, Table table) throws SQLException {
         String schema = table.past() ? "hito_was" : connection.getSchema();
         return "\"%s\".\"%s\"".formatted(schema, table.name());
     }

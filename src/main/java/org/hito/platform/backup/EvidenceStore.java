@@ -57,7 +57,7 @@ final class EvidenceStore {
 
     /** Keeps a clean-up from deleting files that an unfinished backup needs. */
     <T> T exclusively(Work<T> work) throws IOException, SQLException {
-        Files.createDirectories(folder, OwnerOnly.folder());
+        Files.createDirectories(folder, OwnerOnlyPermissions.folder());
         IN_THIS_PROCESS.lock();
         try (FileChannel lock =
                 FileChannel.open(folder.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
@@ -75,9 +75,9 @@ final class EvidenceStore {
             return;
         }
         Path partial = file.resolveSibling(sha256 + PARTIAL);
-        Files.createDirectories(file.getParent(), OwnerOnly.folder());
+        Files.createDirectories(file.getParent(), OwnerOnlyPermissions.folder());
         Files.deleteIfExists(partial);
-        Files.createFile(partial, OwnerOnly.file());
+        Files.createFile(partial, OwnerOnlyPermissions.file());
         try (OutputStream out = Files.newOutputStream(partial)) {
             content.writeTo(out);
         }

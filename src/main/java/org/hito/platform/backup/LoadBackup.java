@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import org.hito.platform.backup.BackupContents.Table;
+import org.hito.platform.backup.BackupManifest.Table;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.PGCopyOutputStream;
 
@@ -51,7 +51,7 @@ public final class LoadBackup {
     }
 
     /** Restores a self-contained backup with the schema that it was made of. */
-    public void asItWas(BackupFile file) {
+    public void withoutUpgrade(BackupFile file) {
         fill(file, true);
     }
 
@@ -122,7 +122,7 @@ public final class LoadBackup {
             }
             List<String> places = new ArrayList<>();
             for (Table table : file.contents().tables()) {
-                places.add(BackupFile.place(connection, table));
+                places.add(BackupFile.qualifiedName(connection, table));
             }
             for (String place : places) {
                 statement.execute("ALTER TABLE " + place + " DISABLE TRIGGER USER");
@@ -157,7 +157,7 @@ public final class LoadBackup {
     private static void copy(Connection connection, Table table, BackupFile file, LoadEvidenceRows evidence)
             throws SQLException, IOException {
         PGConnection postgres = connection.unwrap(PGConnection.class);
-        String sql = "COPY %s (%s) FROM STDIN".formatted(BackupFile.place(connection, table), table.columns());
+        String sql = "COPY %s (%s) FROM STDIN".formatted(BackupFile.qualifiedName(connection, table), table.columns());
         long copied;
         if (file.contents().sharesEvidence() && table.holdsEvidence()) {
             copied = evidence.into(new PGCopyOutputStream(postgres, sql), table);

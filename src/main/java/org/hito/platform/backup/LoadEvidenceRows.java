@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.function.Consumer;
-import org.hito.platform.backup.BackupContents.Table;
+import org.hito.platform.backup.BackupManifest.Table;
 import org.postgresql.copy.PGCopyOutputStream;
 
 /**

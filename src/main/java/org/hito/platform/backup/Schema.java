@@ -42,7 +42,7 @@ final class Schema {
         configured(java().stream()
                         .filter(it -> wanted.contains(it.getVersion()))
                         .toArray(JavaMigration[]::new))
-                .resourceProvider(new Chosen(
+                .resourceProvider(new SelectedScripts(
                         scripts().filter(it -> wanted.contains(version(it))).toList()))
                 .javaMigrationClassProvider(List::of)
                 .load()
@@ -108,7 +108,7 @@ final class Schema {
     }
 
     /** Gives Flyway a subset of the migration scripts. */
-    private record Chosen(List<Resource> scripts) implements ResourceProvider {
+    private record SelectedScripts(List<Resource> scripts) implements ResourceProvider {
 
         @Override
         public @Nullable LoadableResource getResource(String name) {

@@ -22,7 +22,7 @@ import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.hito.platform.DirectTableAccess;
-import org.hito.platform.backup.BackupContents.Table;
+import org.hito.platform.backup.BackupManifest.Table;
 import org.hito.platform.startup.ProgramVersion;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
@@ -71,17 +71,17 @@ public final class TakeBackup {
     }
 
     /** Writes a self-contained backup. The file appears when it is complete, readable for its owner only. */
-    public BackupContents to(Path file) {
+    public BackupManifest to(Path file) {
         return take(file, null, TakeBackup::refuse);
     }
 
     /** Writes a backup that shares its evidence files with the other nightly backups in its folder. */
-    public BackupContents sharingEvidence(Path file) {
+    public BackupManifest sharingEvidence(Path file) {
         return take(file, new EvidenceStore(BackupFile.folder(file)), TakeBackup::refuse);
     }
 
     /** Writes a self-contained backup even if checkpoints were lost: Hito must still start, to report that loss to the auditors. */
-    public BackupContents beforeUpgrade(Path file) {
+    public BackupManifest beforeUpgrade(Path file) {
         return take(file, null, mismatch -> LOG.warn("The backup {} cannot prove the audit log: {}", file, mismatch));
     }
 
@@ -91,17 +91,17 @@ public final class TakeBackup {
                         .formatted(mismatch));
     }
 
-    private BackupContents take(Path file, @Nullable EvidenceStore store, Consumer<String> wrongCheckpoints) {
+    private BackupManifest take(Path file, @Nullable EvidenceStore store, Consumer<String> wrongCheckpoints) {
         Path partial = file.resolveSibling(file.getFileName() + ".part");
-        EvidenceStore.Work<BackupContents> work = () -> {
+        EvidenceStore.Work<BackupManifest> work = () -> {
             try (Connection reading = database.connect()) {
                 CheckpointFolder proofs = snapshot(reading);
                 proofs.mismatch(reading).ifPresent(wrongCheckpoints);
                 Files.createDirectories(BackupFile.folder(file));
-                enoughRoom(reading, BackupFile.folder(file), store);
+                requireDiskSpace(reading, BackupFile.folder(file), store);
                 Files.deleteIfExists(partial);
-                Files.createFile(partial, OwnerOnly.file());
-                BackupContents contents = write(reading, proofs, store, partial);
+                Files.createFile(partial, OwnerOnlyPermissions.file());
+                BackupManifest contents = write(reading, proofs, store, partial);
                 try (FileChannel written = FileChannel.open(partial, StandardOpenOption.WRITE)) {
                     written.force(true);
                 }
@@ -126,7 +126,7 @@ public final class TakeBackup {
                 : said;
     }
 
-    private static void enoughRoom(Connection connection, Path folder, @Nullable EvidenceStore store)
+    private static void requireDiskSpace(Connection connection, Path folder, @Nullable EvidenceStore store)
             throws SQLException, IOException {
         try (Statement statement = connection.createStatement();
                 ResultSet size = statement.executeQuery(SIZES)) {
@@ -146,7 +146,7 @@ public final class TakeBackup {
         }
     }
 
-    private BackupContents write(
+    private BackupManifest write(
             Connection reading, CheckpointFolder proofs, @Nullable EvidenceStore store, Path partial)
             throws IOException, SQLException {
         try (ZipOutputStream zip = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(partial)))) {
@@ -168,8 +168,8 @@ public final class TakeBackup {
                                 ? new WriteEvidenceRows(reading, table, store).to(zip)
                                 : new Table(table.name(), table.past(), table.columns(), copy(reading, table, zip)));
             }
-            BackupContents contents = new BackupContents(
-                    store == null ? BackupContents.SELF_CONTAINED : BackupContents.SHARED_EVIDENCE,
+            BackupManifest contents = new BackupManifest(
+                    store == null ? BackupManifest.SELF_CONTAINED : BackupManifest.SHARED_EVIDENCE,
                     ProgramVersion.current(),
                     at,
                     migrations(reading),
@@ -218,7 +218,7 @@ public final class TakeBackup {
                 .getCopyAPI()
                 .copyOut(
                         "COPY (SELECT %s FROM %s%s) TO STDOUT"
-                                .formatted(table.columns(), BackupFile.place(reading, table), rows),
+                                .formatted(table.columns(), BackupFile.qualifiedName(reading, table), rows),
                         zip);
     }
 

@@ -11,7 +11,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
-import org.hito.platform.backup.BackupContents.Table;
+import org.hito.platform.backup.BackupManifest.Table;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 
@@ -34,7 +34,7 @@ final class WriteEvidenceRows {
     WriteEvidenceRows(Connection reading, Table table, @Nullable EvidenceStore store) throws SQLException {
         this.reading = reading;
         this.table = table;
-        this.place = BackupFile.place(reading, table);
+        this.place = BackupFile.qualifiedName(reading, table);
         this.store = store;
     }
 

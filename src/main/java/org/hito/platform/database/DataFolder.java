@@ -18,7 +18,7 @@ import org.hito.platform.startup.StartupRefused;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The folder for all data that must survive a restart. Only one instance can lock it at a time, from {@link #hold} to
+ * The folder for all data that must survive a restart. Only one instance can lock it at a time, from {@link #acquire} to
  * {@link #close}.
  */
 final class DataFolder implements AutoCloseable {
@@ -31,7 +31,7 @@ final class DataFolder implements AutoCloseable {
         this.channel = channel;
     }
 
-    static DataFolder hold(Path folder) {
+    static DataFolder acquire(Path folder) {
         Path root = folder.toAbsolutePath().normalize();
         FileChannel channel = null;
         try {

@@ -37,7 +37,7 @@ final class DatabaseCheck {
             requireVersion(connection.getMetaData().getDatabaseMajorVersion());
             requireCollation(connection);
         } catch (SQLException e) {
-            throw new StartupRefused(sentence(e.getSQLState(), String.valueOf(e.getMessage())), e);
+            throw new StartupRefused(errorMessage(e.getSQLState(), String.valueOf(e.getMessage())), e);
         }
     }
 
@@ -65,7 +65,7 @@ final class DatabaseCheck {
         }
     }
 
-    private static String sentence(@Nullable String state, String message) {
+    private static String errorMessage(@Nullable String state, String message) {
         String reason = message.lines().findFirst().orElse("").strip();
         String kind = state == null ? "" : state;
         if (kind.startsWith("28")) {

@@ -19,10 +19,10 @@ class DatabaseMetrics implements MeterBinder {
 
     private final FailFastDataSource source;
     private final DatabaseMonitor monitor;
-    private final DiskRoom room;
+    private final DiskSpace room;
     private final JdbcClient jdbc;
 
-    DatabaseMetrics(DataSource source, DatabaseMonitor monitor, DiskRoom room, JdbcClient jdbc) throws SQLException {
+    DatabaseMetrics(DataSource source, DatabaseMonitor monitor, DiskSpace room, JdbcClient jdbc) throws SQLException {
         this.source = FailFastDataSource.unwrap(source);
         this.monitor = monitor;
         this.room = room;

@@ -50,7 +50,7 @@ final class EmbeddedDatabase implements AutoCloseable {
     }
 
     static EmbeddedDatabase open(Path dataDirectory, Map<String, String> settings) {
-        DataFolder folder = DataFolder.hold(dataDirectory);
+        DataFolder folder = DataFolder.acquire(dataDirectory);
         try {
             return start(folder, settings);
         } catch (IOException | SQLException e) {
@@ -69,10 +69,10 @@ final class EmbeddedDatabase implements AutoCloseable {
             throws IOException, SQLException {
         Path place = folder.resolve("postgres");
         Files.createDirectories(place, DataFolder.ownerOnly("rwx------"));
-        new NextData(folder.resolve("")).carryOn();
+        new StagedData(folder.resolve("")).resume();
         Passwords passwords = passwords(place);
         PostgresPrograms programs = programs(place);
-        new OlderServer(folder.resolve(""), passwords, settings).bringTo(programs);
+        new PostgresUpgrade(folder.resolve(""), passwords, settings).upgradeTo(programs);
         return new EmbeddedDatabase(folder, RunningServer.start(programs, place, settings, passwords));
     }
 
@@ -116,7 +116,7 @@ final class EmbeddedDatabase implements AutoCloseable {
     }
 
     /** Restarts a server that has stopped on its own. Callers waiting for a connection then get one. */
-    synchronized boolean revive() throws IOException {
+    synchronized boolean restart() throws IOException {
         return !closed && running.server().startAgain(running.port());
     }
 

@@ -12,7 +12,7 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /** Configures the embedded database, which is used when no external database is configured. */
 @Configuration(proxyBeanMethods = false)
-@Conditional(EmbeddedDatabaseBeans.NoDatabaseNamed.class)
+@Conditional(EmbeddedDatabaseBeans.NoDatabaseConfigured.class)
 class EmbeddedDatabaseBeans {
 
     @Bean
@@ -34,10 +34,10 @@ class EmbeddedDatabaseBeans {
         return new EmbeddedDatabaseConnection(database.url(EmbeddedDatabase.DATABASE), user, database.password(user));
     }
 
-    static class NoDatabaseNamed implements Condition {
+    static class NoDatabaseConfigured implements Condition {
         @Override
         public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
-            return !DemoByDefault.namesDatabase(context.getEnvironment());
+            return !DemoByDefault.hasExternalDatabase(context.getEnvironment());
         }
     }
 }

@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
-import org.hito.platform.web.Paths;
+import org.hito.platform.web.RequestPaths;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpHeaders;
@@ -24,7 +24,7 @@ class HealthAcceptFilter extends OncePerRequestFilter {
     @Override
     protected boolean shouldNotFilter(HttpServletRequest request) {
         String accepted = String.valueOf(request.getHeader(HttpHeaders.ACCEPT));
-        return !Paths.asked(request).startsWith("/actuator/health") || accepted.contains("vnd.spring-boot.actuator");
+        return !RequestPaths.of(request).startsWith("/actuator/health") || accepted.contains("vnd.spring-boot.actuator");
     }
 
     @Override

@@ -15,7 +15,7 @@ record Passwords(String superuser, String owner, String application) {
 
     static Passwords random() {
         SecureRandom random = new SecureRandom();
-        return new Passwords(word(random), word(random), word(random));
+        return new Passwords(randomPassword(random), randomPassword(random), randomPassword(random));
     }
 
     static Passwords readOrCreate(Path file) throws IOException {
@@ -48,7 +48,7 @@ record Passwords(String superuser, String owner, String application) {
         return text.toString();
     }
 
-    private static String word(SecureRandom random) {
+    private static String randomPassword(SecureRandom random) {
         byte[] bytes = new byte[24];
         random.nextBytes(bytes);
         return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);

@@ -49,7 +49,7 @@ record PostgresPrograms(Path home, Path folder) {
     }
 
     /** Creates a startup exception with the cause of the failure from the log. */
-    StartupRefused refused(String log) throws IOException {
+    StartupRefused startupFailure(String log) throws IOException {
         Path file = folder.resolve(log);
         List<String> lines = Files.exists(file)
                 ? Arrays.asList(

@@ -61,7 +61,7 @@ final class PostgresServer {
                 "--icu-locale=es");
         Files.delete(secret);
         if (status != 0) {
-            throw programs.refused("initdb.log");
+            throw programs.startupFailure("initdb.log");
         }
         Files.writeString(partial.resolve("postgresql.conf"), "\ninclude 'hito.conf'\n", StandardOpenOption.APPEND);
         Files.move(partial, data);
@@ -78,13 +78,13 @@ final class PostgresServer {
     int start() throws IOException {
         Path log = folder.resolve("server.log");
         for (int attempt = 1; ; attempt++) {
-            new Leftovers(data).stop(programs);
+            new OrphanedServers(data).stop(programs);
             int port = freePort();
             if (start(port, log)) {
                 return port;
             }
             if (attempt == ATTEMPTS) {
-                throw programs.refused(Files.exists(log) ? "server.log" : "pg_ctl.log");
+                throw programs.startupFailure(Files.exists(log) ? "server.log" : "pg_ctl.log");
             }
             // the port was taken in the meantime, or a server from a killed start is still starting or stopping
             PostgresPrograms.pause(200L * attempt);
@@ -93,7 +93,7 @@ final class PostgresServer {
 
     /** Restarts a server that stopped on its own, on the same port. Returns false if it does not start. */
     boolean startAgain(int port) throws IOException {
-        new Leftovers(data).stop(programs);
+        new OrphanedServers(data).stop(programs);
         return start(port, folder.resolve("server.log"));
     }
 
@@ -110,7 +110,7 @@ final class PostgresServer {
     void stop() {
         try {
             if (stop("fast") != 0 && stop("immediate") != 0 && Files.exists(data.resolve("postmaster.pid"))) {
-                throw programs.refused("pg_ctl.log");
+                throw programs.startupFailure("pg_ctl.log");
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -30,22 +30,22 @@ public final class ReplaceDatabase {
         this.replace = replace;
     }
 
-    public interface Filling {
+    public interface Loader {
         /** @param folder the folder for files stored outside the database: {@code checkpoints} */
         void fill(OwnedDatabase empty, Path folder) throws IOException, SQLException;
     }
 
     /** @return the location of the old data, if there were any */
-    public Path with(Filling filling) {
-        Path data = DatabaseOfSettings.data(settings);
-        try (DataFolder held = DataFolder.hold(data)) {
-            NextData next = new NextData(data);
-            next.carryOn();
+    public Path with(Loader loader) {
+        Path data = ConfiguredDatabase.data(settings);
+        try (DataFolder held = DataFolder.acquire(data)) {
+            StagedData next = new StagedData(data);
+            next.resume();
             Path parts = next.begin();
             try {
-                fill(held, parts, filling);
+                fill(held, parts, loader);
             } catch (IOException | SQLException | RuntimeException e) {
-                next.giveUp();
+                next.discard();
                 throw e;
             }
             String former = "before-" + MOMENT.format(Instant.now());
@@ -59,9 +59,9 @@ public final class ReplaceDatabase {
         }
     }
 
-    private void fill(DataFolder held, Path parts, Filling filling) throws IOException, SQLException {
-        if (DemoByDefault.namesDatabase(settings)) {
-            filling.fill(DatabaseOfSettings.named(settings), parts);
+    private void fill(DataFolder held, Path parts, Loader loader) throws IOException, SQLException {
+        if (DemoByDefault.hasExternalDatabase(settings)) {
+            loader.fill(ConfiguredDatabase.named(settings), parts);
             return;
         }
         Path place = held.resolve("postgres");
@@ -76,6 +76,6 @@ public final class ReplaceDatabase {
                 parts.resolve("postgres"),
                 EmbeddedDatabase.SETTINGS,
                 EmbeddedDatabase.passwords(place),
-                database -> filling.fill(database, parts));
+                database -> loader.fill(database, parts));
     }
 }

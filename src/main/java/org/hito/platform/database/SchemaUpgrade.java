@@ -11,7 +11,7 @@ import java.util.List;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.MigrationInfo;
 import org.flywaydb.core.api.MigrationInfoService;
-import org.hito.platform.backup.BackupPlace;
+import org.hito.platform.backup.BackupFolder;
 import org.hito.platform.backup.OwnedDatabase;
 import org.hito.platform.backup.TakeBackup;
 import org.hito.platform.startup.ProgramVersion;
@@ -32,13 +32,13 @@ class SchemaUpgrade {
 
     private final OwnedDatabase database;
     private final Path data;
-    private final BackupPlace backups;
+    private final BackupFolder backups;
     private final boolean backupFirst;
 
     SchemaUpgrade(
             OwnedDatabase database,
             @Value("${hito.data-dir:./data}") Path data,
-            BackupPlace backups,
+            BackupFolder backups,
             @Value("${hito.backup.before-upgrade:true}") boolean backupFirst) {
         this.database = database;
         this.data = data;
@@ -70,7 +70,7 @@ class SchemaUpgrade {
             }
         }
         if (flyway.migrate().migrationsExecuted > 0) {
-            remember();
+            recordVersion();
         }
     }
 
@@ -90,7 +90,7 @@ class SchemaUpgrade {
         }
     }
 
-    private void remember() {
+    private void recordVersion() {
         try (Connection connection = database.connect();
                 PreparedStatement statement = connection.prepareStatement(
                         "INSERT INTO program_version (version) VALUES (?) ON CONFLICT (version) DO UPDATE SET at = now()")) {

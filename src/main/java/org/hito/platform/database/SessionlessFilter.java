@@ -9,7 +9,7 @@ import jakarta.servlet.http.HttpServletRequestWrapper;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.Arrays;
-import org.hito.platform.web.Paths;
+import org.hito.platform.web.RequestPaths;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
@@ -39,7 +39,7 @@ class SessionlessFilter extends OncePerRequestFilter {
 
     @Override
     protected boolean shouldNotFilter(HttpServletRequest request) {
-        String path = Paths.asked(request);
+        String path = RequestPaths.of(request);
         boolean errorPage = request.getDispatcherType() == DispatcherType.ERROR;
         return !path.startsWith("/actuator/") && !(database.isDown() && (errorPage || path.startsWith("/assets/")));
     }

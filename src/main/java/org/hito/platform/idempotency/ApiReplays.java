@@ -5,7 +5,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import org.hito.platform.ApiWarning;
-import org.hito.platform.Doubts;
+import org.hito.platform.PlausibilityWarnings;
 import org.hito.platform.Secret;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.MethodParameter;
@@ -68,8 +68,8 @@ class ApiReplays implements ResponseBodyAdvice<Object> {
                 JsonNode stored = body == null
                         ? null
                         : IdempotencyKeys.EXACT_JSON.readTree(withoutSecrets.writeValueAsBytes(body));
-                if (stored instanceof ObjectNode object && !Doubts.raised().isEmpty()) {
-                    Doubts.raised().forEach(it -> object.withArrayProperty(ApiWarning.FIELD)
+                if (stored instanceof ObjectNode object && !PlausibilityWarnings.raised().isEmpty()) {
+                    PlausibilityWarnings.raised().forEach(it -> object.withArrayProperty(ApiWarning.FIELD)
                             .add(withoutSecrets.<JsonNode>valueToTree(it)));
                 }
                 String location = response.getHeaders().getFirst(HttpHeaders.LOCATION);

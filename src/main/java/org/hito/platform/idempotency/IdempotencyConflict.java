@@ -40,7 +40,7 @@ final class IdempotencyConflict extends ProblemException {
     }
 
     @Override
-    public boolean refuses() {
+    public boolean countsAsRejection() {
         return false;
     }
 }

@@ -14,7 +14,7 @@ import org.hito.platform.PersonPrincipal;
 import org.hito.platform.ProblemException;
 import org.hito.platform.Secret;
 import org.hito.platform.Sha256;
-import org.hito.platform.web.Paths;
+import org.hito.platform.web.RequestPaths;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.Ordered;
@@ -84,7 +84,7 @@ class IdempotencyInterceptor implements HandlerInterceptor, HandlerExceptionReso
         Set<String> secrets = secretFields(method);
         String fingerprint = content.fingerprint(key, page ? Set.of() : secrets);
         Consumer<String> begin = caller -> {
-            KeyedRequest keyed = new KeyedRequest(caller, key, Paths.asked(request), fingerprint, page);
+            KeyedRequest keyed = new KeyedRequest(caller, key, RequestPaths.of(request), fingerprint, page);
             keyed.secretInput = page && !secrets.isEmpty();
             request.setAttribute(KeyedRequest.ATTRIBUTE, keyed);
             requests.begin(keyed).ifPresent(earlier -> {

@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import org.hito.platform.web.Amounts;
 import org.hito.platform.web.ListExport;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
@@ -19,12 +19,12 @@ class ListFormat {
 
     private final MessageSource messages;
     private final Amounts amounts;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
 
-    ListFormat(MessageSource messages, Amounts amounts, Moments moments) {
+    ListFormat(MessageSource messages, Amounts amounts, DateFormatter dateFormatter) {
         this.messages = messages;
         this.amounts = amounts;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
     }
 
     String message(String key, Object... arguments) {
@@ -33,10 +33,10 @@ class ListFormat {
 
     String text(Object value) {
         if (value instanceof LocalDate day) {
-            return moments.day(day);
+            return dateFormatter.day(day);
         }
         if (value instanceof Instant time) {
-            return moments.moment(time);
+            return dateFormatter.moment(time);
         }
         if (value instanceof Number number) {
             NumberFormat format = NumberFormat.getNumberInstance(LocaleContextHolder.getLocale());

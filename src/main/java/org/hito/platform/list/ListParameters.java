@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.hito.platform.web.AsOfPaths;
-import org.hito.platform.web.Paths;
+import org.hito.platform.web.RequestPaths;
 import org.springframework.web.util.UriComponentsBuilder;
 
 /** The state of one list in the URL of the current request. */
@@ -47,7 +47,7 @@ final class ListParameters {
     }
 
     String path() {
-        return Paths.asked(request);
+        return RequestPaths.of(request);
     }
 
     /** The current URL without these parameters. One that has a preset stays, with an empty value. */

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.platform.CommunityProfile;
 import org.hito.platform.PageOf;
-import org.hito.platform.PastMoment;
+import org.hito.platform.AsOfTime;
 import org.hito.platform.web.ListExport;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
@@ -121,7 +121,7 @@ public class Lists {
     /** The past is read-only. */
     private List<ListView.Action> actions(RecordList<?> list, @Nullable String recordPages) {
         List<ListView.Action> actions = new ArrayList<>();
-        if (list.writable && PastMoment.read() == null) {
+        if (list.writable && AsOfTime.read() == null) {
             list.actions.forEach(it -> actions.add(new ListView.Action(format.message(it.label()), it.path(), true)));
             if (recordPages != null) {
                 actions.add(new ListView.Action(format.message("list.annul"), recordPages + "annul", false));

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.hito.platform.Cursor;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
-import org.hito.platform.SearchWords;
+import org.hito.platform.SearchPatterns;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.i18n.LocaleContextHolder;
 
@@ -58,7 +58,7 @@ final class MemorySource<T> extends ListSource<T> {
     }
 
     private List<T> matching(ListQuery<T> query) {
-        List<String> words = List.of(SearchWords.plain(query.search()).split("\\s+"));
+        List<String> words = List.of(SearchPatterns.plain(query.search()).split("\\s+"));
         return rows.stream()
                 .filter(row -> query.conditions().stream().allMatch(it -> meets(row, it)))
                 .filter(row -> query.search().isEmpty() || words.stream().allMatch(searchedText(row, query)::contains))
@@ -66,7 +66,7 @@ final class MemorySource<T> extends ListSource<T> {
     }
 
     private String searchedText(T row, ListQuery<T> query) {
-        return SearchWords.whole(query.searched().stream()
+        return SearchPatterns.plainFullText(query.searched().stream()
                 .flatMap(it -> Stream.ofNullable(it.shown(row)))
                 .map(query.text())
                 .collect(Collectors.joining(" ")));

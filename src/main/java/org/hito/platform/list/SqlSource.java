@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 import org.hito.platform.Cursor;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
-import org.hito.platform.SearchWords;
+import org.hito.platform.SearchPatterns;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -240,8 +240,8 @@ public final class SqlSource<T> extends ListSource<T> {
         if (!query.search().isEmpty()) {
             String columns = query.searched().stream().map(Column::requiredSql).collect(Collectors.joining(", "));
             where.append(
-                    " AND %s LIKE ALL (:listWords)".formatted(SearchWords.plainSql("concat_ws(' ', " + columns + ")")));
-            parameters.put("listWords", SearchWords.all(query.search()));
+                    " AND %s LIKE ALL (:listWords)".formatted(SearchPatterns.plainSql("concat_ws(' ', " + columns + ")")));
+            parameters.put("listWords", SearchPatterns.all(query.search()));
         }
         return where.toString();
     }

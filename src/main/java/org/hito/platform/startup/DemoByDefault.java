@@ -20,7 +20,7 @@ public class DemoByDefault implements EnvironmentPostProcessor, Ordered {
 
     @Override
     public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
-        if (environment.getActiveProfiles().length == 0 && !namesDatabase(environment)) {
+        if (environment.getActiveProfiles().length == 0 && !hasExternalDatabase(environment)) {
             environment.addActiveProfile(PROFILE);
         }
         if (environment.acceptsProfiles(Profiles.of(PROFILE))) {
@@ -31,7 +31,7 @@ public class DemoByDefault implements EnvironmentPostProcessor, Ordered {
     }
 
     /** Whether an external database is configured, in which case the embedded one is not used. */
-    public static boolean namesDatabase(Environment environment) {
+    public static boolean hasExternalDatabase(Environment environment) {
         return StringUtils.hasText(environment.getProperty("spring.datasource.url"));
     }
 

@@ -9,7 +9,7 @@ class PortTakenAnalyzer extends AbstractFailureAnalyzer<PortInUseException> impl
 
     @Override
     protected FailureAnalysis analyze(Throwable rootFailure, PortInUseException cause) {
-        return new FailureAnalysis(PortAhead.taken(cause.getPort()), null, cause);
+        return new FailureAnalysis(PortCheck.taken(cause.getPort()), null, cause);
     }
 
     @Override

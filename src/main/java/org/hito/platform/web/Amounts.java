@@ -20,12 +20,12 @@ public class Amounts {
 
     public String of(BigDecimal amount) {
         BigDecimal rounded = amount.setScale(DECIMALS, RoundingMode.HALF_EVEN);
-        return written(rounded, rounded.stripTrailingZeros().scale() > 0 ? DECIMALS : 0);
+        return format(rounded, rounded.stripTrailingZeros().scale() > 0 ? DECIMALS : 0);
     }
 
     /** A measured value, which unlike money has no trailing zeros: "11,5". */
     public String number(BigDecimal value) {
-        return written(value, 0);
+        return format(value, 0);
     }
 
     /** For a stored text that others read in another language. Spaces group the digits, because 11,800 and 11.800 swap meanings. */
@@ -37,15 +37,15 @@ public class Amounts {
     public String brief(BigDecimal amount) {
         return amount.abs().compareTo(MILLION) < 0
                 ? number(amount)
-                : written(amount.divide(MILLION, 1, RoundingMode.HALF_UP), 0) + " M";
+                : format(amount.divide(MILLION, 1, RoundingMode.HALF_UP), 0) + " M";
     }
 
-    /** See {@link AmountWords#of}. */
+    /** See {@link LargeAmountFormatter#of}. */
     public String inWords(BigDecimal amount, String scales) {
-        return AmountWords.of(amount, scales, LocaleContextHolder.getLocale());
+        return LargeAmountFormatter.of(amount, scales, LocaleContextHolder.getLocale());
     }
 
-    private static String written(BigDecimal number, int decimals) {
+    private static String format(BigDecimal number, int decimals) {
         NumberFormat format = NumberFormat.getNumberInstance(LocaleContextHolder.getLocale());
         format.setMinimumFractionDigits(decimals);
         format.setMaximumFractionDigits(DECIMALS);

@@ -125,7 +125,7 @@ class ApiDescription {
                 operation.addSecurityItem(new SecurityRequirement().addList("basic"));
                 operation.getResponses().addApiResponse("429", ApiConventions.error("Too many failed attempts"));
             }
-            ApiResponse made = makes(handler) ? operation.getResponses().remove("200") : null;
+            ApiResponse made = createsResource(handler) ? operation.getResponses().remove("200") : null;
             if (made != null) {
                 operation.getResponses().addApiResponse("201", made.description("Created"));
             }
@@ -185,7 +185,7 @@ class ApiDescription {
      * Whether the handler creates a resource. Such POST handlers return a {@code ResponseEntity}; all others return the body
      * directly.
      */
-    private static boolean makes(HandlerMethod handler) {
+    private static boolean createsResource(HandlerMethod handler) {
         return handler.hasMethodAnnotation(PostMapping.class)
                 && handler.getMethod().getReturnType() == ResponseEntity.class;
     }

@@ -25,15 +25,15 @@ final class BindingProblems {
     /** Null if the failure does not concern a named parameter. */
     static @Nullable Problem ofParameter(Throwable failure) {
         if (failure instanceof MethodArgumentTypeMismatchException mismatch) {
-            return wrongType(Problems.ofStatus(400), mismatch.getName(), mismatch.getRequiredType());
+            return wrongType(ProblemMapper.ofStatus(400), mismatch.getName(), mismatch.getRequiredType());
         }
         if (failure instanceof MissingServletRequestParameterException missing) {
-            return Problems.ofStatus(400).saying("problem.parameter-missing", missing.getParameterName());
+            return ProblemMapper.ofStatus(400).withMessage("problem.parameter-missing", missing.getParameterName());
         }
         FieldError error = failure instanceof BindException binding ? binding.getFieldError() : null;
         return error != null && error.contains(TypeMismatchException.class)
                 ? wrongType(
-                        Problems.ofStatus(400),
+                        ProblemMapper.ofStatus(400),
                         error.getField(),
                         error.unwrap(TypeMismatchException.class).getRequiredType())
                 : null;
@@ -60,9 +60,9 @@ final class BindingProblems {
         if (type.isEnum()) {
             String options =
                     Stream.of(type.getEnumConstants()).map(String::valueOf).collect(Collectors.joining(", "));
-            return problem.saying("problem.needs-option", name, options);
+            return problem.withMessage("problem.needs-option", name, options);
         }
-        return problem.saying(messageKey(type), name);
+        return problem.withMessage(messageKey(type), name);
     }
 
     private static String messageKey(Class<?> type) {

@@ -40,7 +40,7 @@ class BodyLimit {
         if (told > bytes && type.startsWith(MediaType.APPLICATION_FORM_URLENCODED_VALUE)) {
             throw tooLarge();
         }
-        return told >= 0 && told <= bytes ? request : new Limited(request, told > bytes ? 0 : bytes);
+        return told >= 0 && told <= bytes ? request : new LimitedRequest(request, told > bytes ? 0 : bytes);
     }
 
     private TooLarge tooLarge() {
@@ -48,12 +48,12 @@ class BodyLimit {
     }
 
     /** Counts a body while it is read. */
-    private final class Limited extends HttpServletRequestWrapper {
+    private final class LimitedRequest extends HttpServletRequestWrapper {
 
         private final long allowed;
         private @Nullable ServletInputStream body;
 
-        Limited(HttpServletRequest request, long allowed) {
+        LimitedRequest(HttpServletRequest request, long allowed) {
             super(request);
             this.allowed = allowed;
         }
@@ -61,7 +61,7 @@ class BodyLimit {
         @Override
         public ServletInputStream getInputStream() throws IOException {
             if (body == null) {
-                body = new Counted(super.getInputStream(), allowed);
+                body = new CountingStream(super.getInputStream(), allowed);
             }
             return body;
         }
@@ -73,12 +73,12 @@ class BodyLimit {
         }
     }
 
-    private final class Counted extends ServletInputStream {
+    private final class CountingStream extends ServletInputStream {
 
         private final ServletInputStream body;
         private long left;
 
-        Counted(ServletInputStream body, long allowed) {
+        CountingStream(ServletInputStream body, long allowed) {
             this.body = body;
             this.left = allowed;
         }

@@ -11,7 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import org.hito.platform.Secret;
-import org.hito.platform.UnseenCharacters;
+import org.hito.platform.InvisibleCharacters;
 import org.hito.platform.Verbatim;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -90,7 +90,7 @@ class CleanParameters extends OncePerRequestFilter implements HandlerInterceptor
         private @Nullable String clean(String name, @Nullable String value) {
             boolean cleaned =
                     getAttribute(VERBATIM) instanceof Set<?> names && !names.contains(name) && !name.startsWith("_");
-            return cleaned && value != null ? UnseenCharacters.clean(value) : value;
+            return cleaned && value != null ? InvisibleCharacters.clean(value) : value;
         }
     }
 }

@@ -15,9 +15,9 @@ import org.springframework.web.servlet.ModelAndView;
 @Controller
 class ErrorPages implements ErrorController {
 
-    private final ProblemAnswers answers;
+    private final ProblemRenderer answers;
 
-    ErrorPages(ProblemAnswers answers) {
+    ErrorPages(ProblemRenderer answers) {
         this.answers = answers;
     }
 
@@ -27,7 +27,7 @@ class ErrorPages implements ErrorController {
         Object status = request.getAttribute(RequestDispatcher.ERROR_STATUS_CODE);
         Object failure = request.getAttribute(RequestDispatcher.ERROR_EXCEPTION);
         boolean askedForItself = request.getDispatcherType() != DispatcherType.ERROR;
-        return answers.answerKept(
+        return answers.renderStored(
                 askedForItself || !(status instanceof Integer) ? 404 : (Integer) status,
                 failure instanceof Throwable thrown ? thrown : null,
                 request,

@@ -39,7 +39,7 @@ class Languages implements WebMvcConfigurer {
         CookieLocaleResolver resolver = new CookieLocaleResolver("lang") {
             @Override
             protected @Nullable Locale parseLocaleValue(String value) {
-                return spoken(value);
+                return supported(value);
             }
 
             @Override
@@ -56,7 +56,7 @@ class Languages implements WebMvcConfigurer {
         };
         resolver.setCookieMaxAge(Duration.ofDays(365));
         resolver.setCookieSameSite("Lax");
-        resolver.setDefaultLocaleFunction(Languages::asked);
+        resolver.setDefaultLocaleFunction(Languages::fromAcceptHeader);
         return resolver;
     }
 
@@ -65,7 +65,7 @@ class Languages implements WebMvcConfigurer {
         LocaleChangeInterceptor choice = new LocaleChangeInterceptor() {
             @Override
             protected @Nullable Locale parseLocaleValue(String value) {
-                return spoken(value);
+                return supported(value);
             }
         };
         choice.setParamName("lang");
@@ -74,21 +74,21 @@ class Languages implements WebMvcConfigurer {
     }
 
     private static boolean isPublic(HttpServletRequest request) {
-        String path = Paths.asked(request);
+        String path = RequestPaths.of(request);
         return path.equals("/public") || path.startsWith("/public/");
     }
 
     private static Locale ofAddress(HttpServletRequest request) {
         String choice = request.getParameter("lang");
-        Locale chosen = choice == null ? null : spoken(choice);
-        return chosen == null ? asked(request) : chosen;
+        Locale chosen = choice == null ? null : supported(choice);
+        return chosen == null ? fromAcceptHeader(request) : chosen;
     }
 
-    private static @Nullable Locale spoken(String value) {
+    private static @Nullable Locale supported(String value) {
         return SPOKEN.contains(value) ? Locale.forLanguageTag(value) : null;
     }
 
-    private static Locale asked(HttpServletRequest request) {
+    private static Locale fromAcceptHeader(HttpServletRequest request) {
         String header = request.getHeader(HttpHeaders.ACCEPT_LANGUAGE);
         if (header == null) {
             return SPANISH;

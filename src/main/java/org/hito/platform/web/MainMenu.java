@@ -4,7 +4,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
-import org.hito.platform.FramePerson;
+import org.hito.platform.LayoutUserProvider;
 import org.hito.platform.MenuEntry;
 import org.hito.platform.MenuSection;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +24,7 @@ public final class MainMenu {
     private final String path;
     private final @Nullable MenuEntry current;
 
-    MainMenu(List<MenuEntry> entries, FramePerson.@Nullable Person person, String path) {
+    MainMenu(List<MenuEntry> entries, LayoutUserProvider.@Nullable Person person, String path) {
         this.path = path;
         this.visible = entries.stream()
                 .filter(entry -> person != null && isVisible(entry, person))
@@ -66,7 +66,7 @@ public final class MainMenu {
         return visible.stream().filter(entry -> entry.section() == section).toList();
     }
 
-    private static boolean isVisible(MenuEntry entry, FramePerson.Person person) {
+    private static boolean isVisible(MenuEntry entry, LayoutUserProvider.Person person) {
         return entry.roles().isEmpty() ? !person.guest() : !Collections.disjoint(entry.roles(), person.roles());
     }
 

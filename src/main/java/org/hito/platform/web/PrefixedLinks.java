@@ -18,7 +18,7 @@ import org.thymeleaf.templatemode.TemplateMode;
 
 /**
  * Supports deployment under a context path ({@code server.servlet.context-path}). Templates and code write paths without it,
- * and {@link LinkPrefix} adds it to each link once, while the page is rendered.
+ * and {@link LinkRewriter} adds it to each link once, while the page is rendered.
  */
 @Configuration(proxyBeanMethods = false)
 class PrefixedLinks {
@@ -48,7 +48,7 @@ class PrefixedLinks {
 
         @Override
         public Set<IPostProcessor> getPostProcessors() {
-            return Set.of(new PostProcessor(TemplateMode.HTML, LinkPrefix.class, LAST));
+            return Set.of(new PostProcessor(TemplateMode.HTML, LinkRewriter.class, LAST));
         }
     }
 

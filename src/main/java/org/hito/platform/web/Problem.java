@@ -3,7 +3,7 @@ package org.hito.platform.web;
 import java.util.Map;
 import org.hito.platform.NotSignedIn;
 import org.hito.platform.ProblemException;
-import org.hito.platform.TooMany;
+import org.hito.platform.TooManyRequests;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatusCode;
 
@@ -27,8 +27,8 @@ record Problem(
 
     static Problem of(ProblemException refusal) {
         HttpHeaders headers = new HttpHeaders();
-        if (refusal instanceof TooMany tooMany) {
-            headers.set(HttpHeaders.RETRY_AFTER, String.valueOf(tooMany.retryAfter()));
+        if (refusal instanceof TooManyRequests tooManyRequests) {
+            headers.set(HttpHeaders.RETRY_AFTER, String.valueOf(tooManyRequests.retryAfter()));
         } else if (refusal instanceof NotSignedIn notSignedIn) {
             headers.set(HttpHeaders.WWW_AUTHENTICATE, notSignedIn.challenge());
         }
@@ -40,7 +40,7 @@ record Problem(
                 refusal.members(),
                 headers,
                 refusal.detail(),
-                refusal.refuses()
+                refusal.countsAsRejection()
                         && (refusal.isByRule()
                                 || worthRecording(refusal.status().value())));
     }
@@ -62,7 +62,7 @@ record Problem(
     }
 
     /** The same problem with a more specific message. */
-    Problem saying(String key, Object... values) {
+    Problem withMessage(String key, Object... values) {
         return new Problem(type, status, key, values, members, headers, key, recorded);
     }
 

@@ -11,15 +11,15 @@ import org.springframework.web.servlet.ModelAndView;
 @ControllerAdvice
 class ProblemAdvice {
 
-    private final ProblemAnswers answers;
+    private final ProblemRenderer answers;
 
-    ProblemAdvice(ProblemAnswers answers) {
+    ProblemAdvice(ProblemRenderer answers) {
         this.answers = answers;
     }
 
     @ExceptionHandler(Throwable.class)
     @Nullable
     ModelAndView refuse(Throwable failure, HttpServletRequest request, HttpServletResponse response) throws Exception {
-        return answers.answer(failure, request, response);
+        return answers.render(failure, request, response);
     }
 }

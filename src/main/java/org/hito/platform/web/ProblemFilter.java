@@ -15,10 +15,10 @@ import org.springframework.web.filter.OncePerRequestFilter;
 @Order(Ordered.HIGHEST_PRECEDENCE + 10)
 class ProblemFilter extends OncePerRequestFilter {
 
-    private final ProblemAnswers answers;
+    private final ProblemRenderer answers;
     private final BodyLimit limit;
 
-    ProblemFilter(ProblemAnswers answers, BodyLimit limit) {
+    ProblemFilter(ProblemRenderer answers, BodyLimit limit) {
         this.answers = answers;
         this.limit = limit;
     }
@@ -26,7 +26,7 @@ class ProblemFilter extends OncePerRequestFilter {
     @Override
     protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
-        LoggedPerson.nobody();
+        UserLogContext.clear();
         try {
             chain.doFilter(limit.apply(request), response);
         } catch (IOException e) {
@@ -38,7 +38,7 @@ class ProblemFilter extends OncePerRequestFilter {
             }
             answers.send(e, request, response);
         } finally {
-            LoggedPerson.nobody();
+            UserLogContext.clear();
         }
     }
 }

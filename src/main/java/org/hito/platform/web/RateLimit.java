@@ -6,7 +6,7 @@ import io.github.bucket4j.TimeMeter;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.hito.platform.TooMany;
+import org.hito.platform.TooManyRequests;
 
 /** One token bucket per caller: the whole allowance may be used at once, and it refills evenly over the period. */
 final class RateLimit {
@@ -28,14 +28,14 @@ final class RateLimit {
         this.time = time;
     }
 
-    /** @throws TooMany if the caller has used up the allowance; a rejected request costs nothing */
+    /** @throws TooManyRequests if the caller has used up the allowance; a rejected request costs nothing */
     void consume(String caller) {
         if (allowance == 0) {
             return;
         }
         ConsumptionProbe probe = bucket(caller).tryConsumeAndReturnRemaining(1);
         if (!probe.isConsumed()) {
-            throw new TooMany(Duration.ofNanos(probe.getNanosToWaitForRefill()), messageKey, allowance);
+            throw new TooManyRequests(Duration.ofNanos(probe.getNanosToWaitForRefill()), messageKey, allowance);
         }
     }
 

@@ -8,7 +8,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.stereotype.Component;
 import org.springframework.web.method.HandlerMethod;
@@ -26,14 +26,14 @@ class RateLimits implements HandlerInterceptor, WebMvcConfigurer {
     private static final int IPV6_GROUPS = 8;
     private static final int IPV6_NETWORK_GROUPS = 4;
 
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final RateLimit publicPages;
     private final RateLimit uploads;
     private final RateLimit exports;
     private final RateLimit tables;
 
-    RateLimits(LimitSettings settings, CurrentActor currentActor) {
-        this.currentActor = currentActor;
+    RateLimits(LimitSettings settings, CurrentUser currentUser) {
+        this.currentUser = currentUser;
         publicPages = new RateLimit(
                 settings.publicPerMinute(), Duration.ofMinutes(1), "problem.too-many-requests", SYSTEM_NANOTIME);
         uploads = new RateLimit(
@@ -54,7 +54,7 @@ class RateLimits implements HandlerInterceptor, WebMvcConfigurer {
         if (!(handler instanceof HandlerMethod method) || request.getDispatcherType() != DispatcherType.REQUEST) {
             return true;
         }
-        UUID person = currentActor.get().person();
+        UUID person = currentUser.get().person();
         ExpensiveExport export = method.getMethodAnnotation(ExpensiveExport.class);
         if (person == null) {
             publicPages.consume(network(request.getRemoteAddr()));

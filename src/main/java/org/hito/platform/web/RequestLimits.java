@@ -44,26 +44,26 @@ class RequestLimits {
 
     private Problem byCause(Problem problem, Throwable cause) {
         if (cause instanceof SizeException size && uploads.isLargeLimit(size.getPermittedSize())) {
-            return problem.saying("problem.large-upload-too-large", uploads.largeMegabytes());
+            return problem.withMessage("problem.large-upload-too-large", uploads.largeMegabytes());
         }
         if (cause instanceof FileSizeLimitExceededException file) {
-            return problem.saying("problem.file-too-large", TooLarge.megabytes(file.getPermittedSize()));
+            return problem.withMessage("problem.file-too-large", TooLarge.megabytes(file.getPermittedSize()));
         }
         if (cause instanceof SizeLimitExceededException size) {
             return size.getPermittedSize() == maxRequest.toBytes()
-                    ? problem.saying("problem.files-too-large", TooLarge.megabytes(size.getPermittedSize()))
-                    : problem.saying("problem.part-header-too-large", size.getPermittedSize());
+                    ? problem.withMessage("problem.files-too-large", TooLarge.megabytes(size.getPermittedSize()))
+                    : problem.withMessage("problem.part-header-too-large", size.getPermittedSize());
         }
         if (cause instanceof FileCountLimitExceededException parts) {
-            return problem.saying("problem.too-many-fields", parts.getLimit());
+            return problem.withMessage("problem.too-many-fields", parts.getLimit());
         }
         if (cause instanceof InvalidParameterException parameter && isParameterCount(parameter)) {
-            return problem.saying("problem.too-many-fields", maxParameters);
+            return problem.withMessage("problem.too-many-fields", maxParameters);
         }
         // the limit on the text of a form is the only one that has no cause of its own
         if (cause instanceof MaxUploadSizeExceededException
                 || cause instanceof InvalidParameterException invalid && invalid.getErrorCode() == 413) {
-            return problem.saying("problem.body-too-large", TooLarge.megabytes(maxFormText.toBytes()));
+            return problem.withMessage("problem.body-too-large", TooLarge.megabytes(maxFormText.toBytes()));
         }
         return problem;
     }

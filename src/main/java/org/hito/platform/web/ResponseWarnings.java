@@ -4,7 +4,7 @@ import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.List;
 import org.hito.platform.ApiWarning;
-import org.hito.platform.Doubts;
+import org.hito.platform.PlausibilityWarnings;
 import org.hito.platform.WithoutWarnings;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
@@ -24,7 +24,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Adds a warning to the JSON response for each of the {@link Doubts}, and for each parameter that {@link UnknownParameters} has reported. */
+/** Adds a warning to the JSON response for each of the {@link PlausibilityWarnings}, and for each parameter that {@link UnknownParameters} has reported. */
 @ControllerAdvice
 @Order(-1) // before other advice turns the record into a JSON tree
 class ResponseWarnings implements ResponseBodyAdvice<Object> {
@@ -50,7 +50,7 @@ class ResponseWarnings implements ResponseBodyAdvice<Object> {
             Class<? extends HttpMessageConverter<?>> converter,
             ServerHttpRequest request,
             ServerHttpResponse response) {
-        List<ApiWarning> warnings = new ArrayList<>(Doubts.raised());
+        List<ApiWarning> warnings = new ArrayList<>(PlausibilityWarnings.raised());
         for (Object name : UnknownParameters.ignored(request)) {
             String text =
                     texts.getMessage("problem.parameter-ignored", new Object[] {name}, LocaleContextHolder.getLocale());

@@ -24,7 +24,7 @@ class ServerErrorMetrics extends OncePerRequestFilter implements MeterBinder {
 
     @Override
     protected boolean shouldNotFilter(HttpServletRequest request) {
-        return Paths.asked(request).startsWith("/actuator/");
+        return RequestPaths.of(request).startsWith("/actuator/");
     }
 
     @Override

@@ -3,7 +3,7 @@ package org.hito.platform.web;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.List;
-import org.hito.platform.UnknownData;
+import org.hito.platform.UnknownFields;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.jackson.autoconfigure.JsonMapperBuilderCustomizer;
 import org.springframework.context.MessageSource;
@@ -34,7 +34,7 @@ class UnknownKeys extends RequestBodyAdviceAdapter implements JsonMapperBuilderC
 
     @Override
     public void customize(JsonMapper.Builder mapper) {
-        mapper.addHandler(new Noticing());
+        mapper.addHandler(new UnknownKeyCollector());
     }
 
     @Override
@@ -63,12 +63,12 @@ class UnknownKeys extends RequestBodyAdviceAdapter implements JsonMapperBuilderC
         found.remove();
         if (keys != null && !keys.isEmpty()) {
             String how = texts.getMessage("problem.unknown-key", null, LocaleContextHolder.getLocale());
-            throw new UnknownData(keys, String.valueOf(how));
+            throw new UnknownFields(keys, String.valueOf(how));
         }
         return body;
     }
 
-    private class Noticing extends DeserializationProblemHandler {
+    private class UnknownKeyCollector extends DeserializationProblemHandler {
 
         @Override
         public boolean handleUnknownProperty(

@@ -2,7 +2,7 @@ package org.hito.platform.web;
 
 import jakarta.servlet.MultipartConfigElement;
 import java.math.BigDecimal;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.TooLarge;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Value;
@@ -27,13 +27,13 @@ public class UploadLimits extends MultipartConfigElement {
 
     private final long largeFile;
     private final ObjectProvider<LargeUpload> routes;
-    private final CurrentActor actor;
+    private final CurrentUser currentUser;
 
     UploadLimits(
             MultipartProperties standard,
             @Value("${hito.max-large-upload:500MB}") DataSize largeFile,
             ObjectProvider<LargeUpload> routes,
-            CurrentActor actor) {
+            CurrentUser currentUser) {
         super(
                 standard.getLocation(),
                 standard.getMaxFileSize().toBytes(),
@@ -41,7 +41,7 @@ public class UploadLimits extends MultipartConfigElement {
                 (int) standard.getFileSizeThreshold().toBytes());
         this.largeFile = largeFile.toBytes();
         this.routes = routes;
-        this.actor = actor;
+        this.currentUser = currentUser;
     }
 
     public long largeBytes() {
@@ -69,10 +69,10 @@ public class UploadLimits extends MultipartConfigElement {
 
     private boolean isLargeUpload() {
         if (!(RequestContextHolder.getRequestAttributes() instanceof ServletRequestAttributes current)
-                || actor.get().person() == null) {
+                || currentUser.get().person() == null) {
             return false;
         }
-        String path = Paths.asked(current.getRequest()).replaceFirst("^/api/", "/");
+        String path = RequestPaths.of(current.getRequest()).replaceFirst("^/api/", "/");
         return routes.stream().anyMatch(it -> PATHS.match(it.path(), path));
     }
 }

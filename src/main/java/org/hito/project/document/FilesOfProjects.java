@@ -7,8 +7,8 @@ import org.hito.council.round.RoundAccess;
 import org.hito.document.DocumentView;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.document.ReadGrant;
-import org.hito.platform.CurrentActor;
-import org.hito.platform.ReadOnce;
+import org.hito.platform.CurrentUser;
+import org.hito.platform.RequestCache;
 import org.hito.project.register.ProjectSheet;
 import org.hito.project.register.ProjectSheets;
 import org.hito.project.register.Projects;
@@ -29,7 +29,7 @@ class FilesOfProjects implements ReadGrant {
     private final WorkingGroups groups;
     private final InitiativeAccess access;
     private final RoundAccess rounds;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
 
     FilesOfProjects(
             Projects projects,
@@ -39,7 +39,7 @@ class FilesOfProjects implements ReadGrant {
             WorkingGroups groups,
             InitiativeAccess access,
             RoundAccess rounds,
-            CurrentActor currentActor) {
+            CurrentUser currentUser) {
         this.projects = projects;
         this.files = files;
         this.sheets = sheets;
@@ -47,12 +47,12 @@ class FilesOfProjects implements ReadGrant {
         this.groups = groups;
         this.access = access;
         this.rounds = rounds;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
     }
 
     @Override
     public boolean mayRead(DocumentView document) {
-        UUID person = currentActor.person();
+        UUID person = currentUser.person();
         return ofGroup(document, groups.groupsOf(person), person) || before(access.bodiesOf(person), document);
     }
 
@@ -69,7 +69,7 @@ class FilesOfProjects implements ReadGrant {
      * hides the initiative's files from them.
      */
     private boolean before(Set<UUID> bodies, DocumentView document) {
-        return ReadOnce.read(
+        return RequestCache.read(
                         new SheetsBefore(document.initiative(), bodies),
                         () -> sheets.before(document.initiative(), bodies))
                 .stream()

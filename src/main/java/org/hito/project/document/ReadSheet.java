@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import org.hito.platform.NotFound;
-import org.hito.platform.past.Past;
+import org.hito.platform.past.AsOfReader;
 import org.hito.project.register.Gate;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAccess;
@@ -26,17 +26,17 @@ public class ReadSheet {
 
     private final ProjectAccess access;
     private final SheetContent content;
-    private final Past past;
+    private final AsOfReader asOfReader;
 
-    ReadSheet(ProjectAccess access, SheetContent content, Past past) {
-        this.past = past;
+    ReadSheet(ProjectAccess access, SheetContent content, AsOfReader asOfReader) {
+        this.asOfReader = asOfReader;
         this.access = access;
         this.content = content;
     }
 
     public Sheet of(UUID project, int number) {
         Project visible = access.visible(project);
-        return past.one(Sheet::at, () -> known(visible, number));
+        return asOfReader.one(Sheet::at, () -> known(visible, number));
     }
 
     private Sheet known(Project project, int number) {

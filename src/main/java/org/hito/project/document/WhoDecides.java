@@ -6,7 +6,7 @@ import java.util.UUID;
 import org.hito.command.Commands;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.project.register.GateDeciders;
 import org.hito.project.register.MakersOfProject;
 import org.hito.project.register.Making;
@@ -23,7 +23,7 @@ class WhoDecides {
     private final MakersOfProject makers;
     private final InboxTasks tasks;
     private final People people;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final Commands commands;
 
     WhoDecides(
@@ -31,13 +31,13 @@ class WhoDecides {
             MakersOfProject makers,
             InboxTasks tasks,
             People people,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             Commands commands) {
         this.deciders = deciders;
         this.makers = makers;
         this.tasks = tasks;
         this.people = people;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.commands = commands;
     }
 
@@ -62,7 +62,7 @@ class WhoDecides {
 
     List<String> may(Project project) {
         boolean waits = tasks.isOpen(project.id().toString(), ProjectModels.DECISIONS);
-        return waits && deciders.of(project).permission(currentActor.person()).isGranted()
+        return waits && deciders.of(project).permission(currentUser.person()).isGranted()
                 ? List.of("decide-gate")
                 : commands.may(project);
     }

@@ -10,7 +10,7 @@ import org.hito.council.item.Question;
 import org.hito.council.round.OpenItem;
 import org.hito.initiative.Initiative;
 import org.hito.organisation.register.ActorKind;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.project.document.SheetContent;
 import org.hito.project.document.SheetDraft;
 import org.hito.project.document.SheetText;
@@ -49,7 +49,7 @@ class AskCouncil {
     UUID execute(Project project, Initiative initiative) {
         UUID body = initiative.body();
         if (body == null) {
-            throw new StateMoved("problem.no-deciding-body");
+            throw new StateConflict("problem.no-deciding-body");
         }
         List<ProjectSheet> earlier = sheets.of(project.id());
         SheetDraft draft = SheetDraft.of(project, earlier.size() + 1, content.of(project));

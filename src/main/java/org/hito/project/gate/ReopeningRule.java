@@ -5,10 +5,10 @@ import java.util.UUID;
 import org.hito.council.body.Bodies;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.project.assessment.GateDecision;
 import org.hito.project.assessment.GateDecisions;
 import org.hito.project.register.GateDeciders;
@@ -24,29 +24,29 @@ class ReopeningRule {
     private final GateDeciders deciders;
     private final Initiatives initiatives;
     private final Bodies bodies;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
 
     ReopeningRule(
             GateDecisions decisions,
             GateDeciders deciders,
             Initiatives initiatives,
             Bodies bodies,
-            CurrentActor currentActor) {
+            CurrentUser currentUser) {
         this.decisions = decisions;
         this.deciders = deciders;
         this.initiatives = initiatives;
         this.bodies = bodies;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
     }
 
     Permission permission(Project project) {
         Optional<GateDecision> cancellation =
                 project.status() == ProjectStatus.KILLED ? decisions.cancellation(project.id()) : Optional.empty();
         if (cancellation.isEmpty()) {
-            return Permission.granted().unless(true, () -> new StateMoved("problem.project-not-cancelled"));
+            return Permission.granted().unless(true, () -> new StateConflict("problem.project-not-cancelled"));
         }
         Initiative initiative = initiatives.get(project.initiative());
-        UUID person = currentActor.person();
+        UUID person = currentUser.person();
         boolean decides = cancellation.get().item() == null
                 ? deciders.of(project).people().contains(person)
                 : initiative.body() != null && bodies.chairedBy(person).contains(initiative.body());

@@ -15,7 +15,7 @@ import org.hito.council.round.VotersOnProject;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAccess;
 import org.hito.project.register.Projects;
@@ -122,7 +122,7 @@ public class ChangeWorkingGroup
         for (UUID id : joined.isEmpty() ? List.<UUID>of() : projects.running(group)) {
             Project project = projects.locked(id);
             joined.stream().filter(voters.of(id)::contains).findFirst().ifPresent(person -> {
-                throw new StateMoved(
+                throw new StateConflict(
                         "problem.group-member-votes",
                         people.find(person).map(PersonView::displayName).orElse(""),
                         project.name());

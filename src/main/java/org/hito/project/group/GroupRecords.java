@@ -9,7 +9,7 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.SearchScope;
 import org.hito.audit.record.Searchable;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.project.register.ProjectAccess;
 import org.hito.project.register.WorkingGroups;
 import org.hito.register.Registers;
@@ -60,14 +60,14 @@ class GroupRecords implements RecordDeclaration {
     /** {@link ChangeWorkingGroup} corrects a group, so this only annuls it. */
     @Bean
     static RowCorrections groupRegister(
-            Registers registers, ProjectAccess access, WorkingGroups groups, CurrentActor actor) {
+            Registers registers, ProjectAccess access, WorkingGroups groups, CurrentUser currentUser) {
         return registers
                 .corrections("group")
                 .titledBy("it.theme")
                 .shownOn("/groups/{it.id}")
                 .listedOn("/initiatives/{it.initiative}/groups")
                 .readableBy(row -> access.seesWorkOf(row.initiative())
-                        || groups.groupsOf(actor.person()).contains(row.id()))
+                        || groups.groupsOf(currentUser.person()).contains(row.id()))
                 .writableBy(row -> access.permissionToFormGroups(row.initiative()))
                 .parts("project_group_member");
     }

@@ -11,7 +11,7 @@ import java.util.UUID;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.project.register.BudgetPart;
 import org.hito.project.register.Deliverable;
 import org.hito.project.register.EarlierGates;
@@ -54,15 +54,15 @@ public class ImportedProjects {
     private final Projects projects;
     private final Processes processes;
     private final CommunityCalendar calendar;
-    private final CurrentActor actor;
+    private final CurrentUser currentUser;
     private final AuditLog auditLog;
 
     ImportedProjects(
-            Projects projects, Processes processes, CommunityCalendar calendar, CurrentActor actor, AuditLog auditLog) {
+            Projects projects, Processes processes, CommunityCalendar calendar, CurrentUser currentUser, AuditLog auditLog) {
         this.projects = projects;
         this.processes = processes;
         this.calendar = calendar;
-        this.actor = actor;
+        this.currentUser = currentUser;
         this.auditLog = auditLog;
     }
 
@@ -71,7 +71,7 @@ public class ImportedProjects {
         Instant begun = noon(it.begunOn());
         Proposal proposal = new Proposal(initiative, null, it.idea(), it.results(), parts(it, begun));
         EarlierGates earlier = it.earlier();
-        Project project = projects.addImported(proposal, earlier, it.deliverables(), actor.person(), begun);
+        Project project = projects.addImported(proposal, earlier, it.deliverables(), currentUser.person(), begun);
         AuditEntry entry = ProjectTrail.idea(project, ProjectTrail.budgeted(project, ProjectTrail.IMPORTED))
                 .with("answers", Map.of())
                 .with("reference", project.reference())

@@ -14,7 +14,7 @@ import org.hito.audit.AuditLog;
 import org.hito.finance.contribution.AnnulledProjectMoney;
 import org.hito.platform.ProblemException;
 import org.hito.platform.Savepoints;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectModels;
 import org.hito.project.register.ProjectTrail;
@@ -74,7 +74,7 @@ class ProjectReversal implements ImportReversal {
         Project project = projects.locked(id);
         money.remove(id, grounds);
         if (removal.isUsed("project", PARTS, id)) {
-            throw new StateMoved("KeptReason.USED");
+            throw new StateConflict("KeptReason.USED");
         }
         processes.end(ProjectModels.GATING, List.of(id.toString()));
         removal.removeIfUnused("project", PARTS, id);

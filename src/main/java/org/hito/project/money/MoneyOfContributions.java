@@ -16,8 +16,8 @@ import org.hito.finance.contribution.FundedProjects;
 import org.hito.form.FieldError;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
-import org.hito.platform.ReadOnce;
-import org.hito.platform.StateMoved;
+import org.hito.platform.RequestCache;
+import org.hito.platform.StateConflict;
 import org.hito.project.assessment.Assessments;
 import org.hito.project.register.Gate;
 import org.hito.project.register.Project;
@@ -96,7 +96,7 @@ class MoneyOfContributions implements FundedProjects {
 
     @Override
     public boolean knows(UUID project) {
-        return ReadOnce.read(new Known(project), () -> repository.existsById(project));
+        return RequestCache.read(new Known(project), () -> repository.existsById(project));
     }
 
     private record Known(UUID project) {}
@@ -185,7 +185,7 @@ class MoneyOfContributions implements FundedProjects {
         return Permission.granted()
                 .unless(
                         project.running() && asked && last,
-                        () -> new StateMoved("problem.contribution-of-firm-needed", project.name()));
+                        () -> new StateConflict("problem.contribution-of-firm-needed", project.name()));
     }
 
     private Project locked(Contribution it) {

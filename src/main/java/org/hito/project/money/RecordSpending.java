@@ -13,7 +13,7 @@ import org.hito.finance.ledger.Spending;
 import org.hito.finance.period.MoneyChanges;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.BadInput;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAccess;
@@ -45,7 +45,7 @@ public class RecordSpending implements FormCommand<Project, Spending>, SubjectLo
     private final MoneyChanges changes;
     private final RejectedMovementLogger refusals;
     private final ProjectExpenses expenses;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final Clock clock;
 
     RecordSpending(
@@ -57,7 +57,7 @@ public class RecordSpending implements FormCommand<Project, Spending>, SubjectLo
             MoneyChanges changes,
             RejectedMovementLogger refusals,
             ProjectExpenses expenses,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             Clock clock) {
         this.access = access;
         this.team = team;
@@ -67,7 +67,7 @@ public class RecordSpending implements FormCommand<Project, Spending>, SubjectLo
         this.changes = changes;
         this.refusals = refusals;
         this.expenses = expenses;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.clock = clock;
     }
 
@@ -138,7 +138,7 @@ public class RecordSpending implements FormCommand<Project, Spending>, SubjectLo
                 form.purpose().name(),
                 null,
                 Objects.requireNonNullElse(form.evidence(), List.of()),
-                currentActor.person(),
+                currentUser.person(),
                 clock.instant());
         money.require(project, spending.amount());
         changes.announce(project.initiative(), form.grounds(), spending.spentOn());

@@ -4,7 +4,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.project.register.GateDeciders;
 import org.hito.project.register.Project;
 import org.springframework.context.MessageSource;
@@ -17,19 +17,19 @@ public class NoticeOfProposal {
 
     private final GateDeciders deciders;
     private final People people;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final MessageSource texts;
 
-    NoticeOfProposal(GateDeciders deciders, People people, CurrentActor currentActor, MessageSource texts) {
+    NoticeOfProposal(GateDeciders deciders, People people, CurrentUser currentUser, MessageSource texts) {
         this.deciders = deciders;
         this.people = people;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.texts = texts;
     }
 
     public String of(Project project) {
         Set<UUID> who = deciders.of(project).people();
-        if (who.equals(Set.of(currentActor.person()))) {
+        if (who.equals(Set.of(currentUser.person()))) {
             return say("project.proposed.own");
         }
         return who.size() > 1

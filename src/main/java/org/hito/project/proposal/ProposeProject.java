@@ -3,8 +3,8 @@ package org.hito.project.proposal;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.audit.AuditLog;
-import org.hito.platform.CurrentActor;
-import org.hito.platform.StateMoved;
+import org.hito.platform.CurrentUser;
+import org.hito.platform.StateConflict;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAnswers;
 import org.hito.project.register.ProjectModels;
@@ -28,7 +28,7 @@ public class ProposeProject {
     private final ProjectAnswers answers;
     private final Processes processes;
     private final AuditLog auditLog;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
 
     ProposeProject(
             Projects projects,
@@ -36,13 +36,13 @@ public class ProposeProject {
             ProjectAnswers answers,
             Processes processes,
             AuditLog auditLog,
-            CurrentActor currentActor) {
+            CurrentUser currentUser) {
         this.projects = projects;
         this.groups = groups;
         this.answers = answers;
         this.processes = processes;
         this.auditLog = auditLog;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
     }
 
     /** @param data the submitted form data, which is stored as a record */
@@ -50,9 +50,9 @@ public class ProposeProject {
     Project execute(Proposal proposal, Map<String, String> told, DeployedForm form, ObjectNode data) {
         UUID group = proposal.workingGroup();
         if (group != null && !groups.locked(group).open()) {
-            throw new StateMoved("problem.group-closed");
+            throw new StateConflict("problem.group-closed");
         }
-        Project project = projects.add(proposal, currentActor.person());
+        Project project = projects.add(proposal, currentUser.person());
         answers.put(project.id(), told);
         auditLog.record(ProjectTrail.idea(project, ProjectTrail.budgeted(project, "project.proposed"))
                 .with("answers", answers.of(project.id()))

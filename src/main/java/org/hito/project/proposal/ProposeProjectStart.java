@@ -16,7 +16,7 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.BadInput;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.project.document.ProjectView;
 import org.hito.project.document.ReadProject;
 import org.hito.project.register.Project;
@@ -122,7 +122,7 @@ public class ProposeProjectStart
     private static String first(List<FormOption> groups) {
         return groups.stream()
                 .findFirst()
-                .orElseThrow(() -> new StateMoved("problem.group-closed"))
+                .orElseThrow(() -> new StateConflict("problem.group-closed"))
                 .value();
     }
 

@@ -2,7 +2,7 @@ package org.hito.project.register;
 
 import java.time.Instant;
 import java.time.LocalDate;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.project.register.BudgetPart.Purpose;
 import org.jspecify.annotations.Nullable;
 
@@ -20,13 +20,13 @@ record Course(
     void mustBeBefore(Gate expected) {
         mustBe(ProjectStatus.ACTIVE);
         if (gate != expected) {
-            throw StateMoved.slip("problem.project-moved");
+            throw StateConflict.harmless("problem.project-moved");
         }
     }
 
     void mustBe(ProjectStatus expected) {
         if (status != expected) {
-            throw new StateMoved("problem.project-is." + status);
+            throw new StateConflict("problem.project-is." + status);
         }
     }
 

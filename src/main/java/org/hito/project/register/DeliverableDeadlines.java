@@ -2,7 +2,7 @@ package org.hito.project.register;
 
 import java.util.List;
 import java.util.UUID;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.workflow.deadline.DeadlineSource;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Component;
@@ -15,11 +15,11 @@ class DeliverableDeadlines implements DeadlineSource {
             " OR :inWorkingGroups AND d.working_group = ANY (CAST((SELECT :workingGroups) AS uuid[]))";
 
     private final WorkingGroups groups;
-    private final CurrentActor actor;
+    private final CurrentUser currentUser;
 
-    DeliverableDeadlines(WorkingGroups groups, CurrentActor actor) {
+    DeliverableDeadlines(WorkingGroups groups, CurrentUser currentUser) {
         this.groups = groups;
-        this.actor = actor;
+        this.currentUser = currentUser;
     }
 
     @Override
@@ -50,12 +50,12 @@ class DeliverableDeadlines implements DeadlineSource {
 
     @Override
     public boolean ownedOutsideTeams() {
-        return !groups.groupsOf(actor.person()).isEmpty();
+        return !groups.groupsOf(currentUser.person()).isEmpty();
     }
 
     @Override
     public StatementSpec bind(StatementSpec statement) {
-        List<UUID> mine = groups.groupsOf(actor.person());
+        List<UUID> mine = groups.groupsOf(currentUser.person());
         return statement.param("inWorkingGroups", !mine.isEmpty()).param("workingGroups", mine.toArray(UUID[]::new));
     }
 }

@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.project.register.BudgetPart.Purpose;
 import org.hito.project.register.Deliverable.Progress;
 import org.hito.project.register.ExpectedResult.Measured;
@@ -222,10 +222,10 @@ public class Project {
 
     private Turn go(boolean mustMet, Instant at) {
         if (!mustMet) {
-            throw new StateMoved("problem.must-meet-open");
+            throw new StateConflict("problem.must-meet-open");
         }
         if (stopped() && gate().compareTo(Gate.G2) >= 0) {
-            throw new StateMoved("problem.money-stopped");
+            throw new StateConflict("problem.money-stopped");
         }
         if (gate() == Gate.G4) {
             course = course.closed(at);

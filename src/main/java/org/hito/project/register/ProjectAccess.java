@@ -22,13 +22,13 @@ import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Team;
 import org.hito.initiative.TeamRole;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
-import org.hito.platform.past.Past;
+import org.hito.platform.StateConflict;
+import org.hito.platform.past.AsOfReader;
 import org.hito.workflow.task.MyTasks;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
@@ -50,8 +50,8 @@ public class ProjectAccess {
     private final Team team;
     private final People people;
     private final MyTasks tasks;
-    private final CurrentActor currentActor;
-    private final Past past;
+    private final CurrentUser currentUser;
+    private final AsOfReader asOfReader;
 
     ProjectAccess(
             Projects projects,
@@ -63,9 +63,9 @@ public class ProjectAccess {
             Team team,
             People people,
             MyTasks tasks,
-            CurrentActor currentActor,
-            Past past) {
-        this.past = past;
+            CurrentUser currentUser,
+            AsOfReader asOfReader) {
+        this.asOfReader = asOfReader;
         this.projects = projects;
         this.groups = groups;
         this.sheets = sheets;
@@ -75,12 +75,12 @@ public class ProjectAccess {
         this.team = team;
         this.people = people;
         this.tasks = tasks;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
     }
 
     /** Returns the project if the current user may see it. */
     public Project visible(UUID id) {
-        return past.there("project", "id", id, () -> past.ifOpenNow(() -> seen(id)));
+        return asOfReader.readExisting("project", "id", id, () -> asOfReader.ifReadableNow(() -> seen(id)));
     }
 
     private Project seen(UUID id) {
@@ -134,7 +134,7 @@ public class ProjectAccess {
     }
 
     private List<ProjectSheet> submitted(Project project) {
-        Set<UUID> bodies = access.bodiesOf(currentActor.person());
+        Set<UUID> bodies = access.bodiesOf(currentUser.person());
         return sheets.of(project.id()).stream()
                 .filter(it -> bodies.contains(it.body()))
                 .toList();
@@ -142,7 +142,7 @@ public class ProjectAccess {
 
     /** Returns the projects whose gates the current user decides or decided instead of the director. */
     private Set<UUID> decided() {
-        return past.now(() -> tasks.projectsInPerson(ProjectModels.GATE));
+        return asOfReader.now(() -> tasks.projectsInPerson(ProjectModels.GATE));
     }
 
     private static boolean seesWork(Sight sight) {
@@ -192,7 +192,7 @@ public class ProjectAccess {
 
     /** Returns the projects submitted to the current user's bodies, except those from which the user is recused. */
     public Set<UUID> shown() {
-        Map<UUID, Set<UUID>> items = sheets.before(access.bodiesOf(currentActor.person()));
+        Map<UUID, Set<UUID>> items = sheets.before(access.bodiesOf(currentUser.person()));
         Set<UUID> recused =
                 rounds.recusedFrom(items.values().stream().flatMap(Set::stream).collect(Collectors.toSet()));
         return items.entrySet().stream()
@@ -213,7 +213,7 @@ public class ProjectAccess {
     private boolean inGroup(Project project) {
         UUID group = project.workingGroup();
         return group != null
-                && past.now(() -> groups.groupsOf(currentActor.person())).contains(group);
+                && asOfReader.now(() -> groups.groupsOf(currentUser.person())).contains(group);
     }
 
     /** The director and the professional may form working groups while the initiative is active. */
@@ -226,7 +226,7 @@ public class ProjectAccess {
     /** Those who form working groups also change and close the open ones. */
     public Permission permissionToChange(WorkingGroup group) {
         return permissionToFormGroups(group.initiative())
-                .unless(!group.open(), () -> new StateMoved("problem.group-closed"));
+                .unless(!group.open(), () -> new StateConflict("problem.group-closed"));
     }
 
     /** Returns an initiative's working groups: all of them for users who may see its work, and otherwise the user's own. */
@@ -243,22 +243,22 @@ public class ProjectAccess {
 
     /** Returns the current user's working groups. */
     public List<WorkingGroup> myGroups() {
-        return groups.ofPerson(currentActor.person());
+        return groups.ofPerson(currentUser.person());
     }
 
     /** Returns a page of the current user's working groups, ordered by theme. */
     public PageOf<WorkingGroup> myGroups(@Nullable String after, int limit) {
-        return groups.ofPerson(currentActor.person(), after, limit);
+        return groups.ofPerson(currentUser.person(), after, limit);
     }
 
     /** Returns the group if the current user belongs to it or may see its initiative's work. */
     public WorkingGroup group(UUID id) {
-        return past.there("project_group", id, () -> known(id));
+        return asOfReader.readExisting("project_group", id, () -> known(id));
     }
 
     private WorkingGroup known(UUID id) {
         return groups.find(id)
-                .filter(it -> groups.groupsOf(currentActor.person()).contains(it.id()) || seesWorkOf(it.initiative()))
+                .filter(it -> groups.groupsOf(currentUser.person()).contains(it.id()) || seesWorkOf(it.initiative()))
                 .orElseThrow(() -> new NotFound("problem.group-not-found"));
     }
 
@@ -274,7 +274,7 @@ public class ProjectAccess {
     }
 
     private boolean runs(UUID initiative) {
-        return team.membershipsOf(currentActor.person(), List.of(initiative)).stream()
+        return team.membershipsOf(currentUser.person(), List.of(initiative)).stream()
                 .anyMatch(it -> it.role() != TeamRole.SECRETARY);
     }
 
@@ -291,7 +291,7 @@ public class ProjectAccess {
 
     /** Whether the current user is in the initiative's team or in one of its open working groups. */
     private boolean mayPropose(UUID initiative) {
-        return inTeam(initiative) || groups.proposes(initiative, currentActor.person());
+        return inTeam(initiative) || groups.proposes(initiative, currentUser.person());
     }
 
     /** Returns the groups for which the current user may propose a project. Users outside the team may choose only their own. */
@@ -303,6 +303,6 @@ public class ProjectAccess {
     }
 
     public boolean inTeam(UUID initiative) {
-        return !team.membershipsOf(currentActor.person(), List.of(initiative)).isEmpty();
+        return !team.membershipsOf(currentUser.person(), List.of(initiative)).isEmpty();
     }
 }

@@ -16,10 +16,10 @@ import org.hito.initiative.InitiativeChoice;
 import org.hito.initiative.InitiativeChoices;
 import org.hito.platform.Cursor;
 import org.hito.platform.PageOf;
-import org.hito.platform.ReadOnce;
-import org.hito.platform.SearchWords;
-import org.hito.platform.StoredWord;
-import org.hito.platform.database.Among;
+import org.hito.platform.RequestCache;
+import org.hito.platform.SearchPatterns;
+import org.hito.platform.StoredEnum;
+import org.hito.platform.database.IdConditions;
 import org.hito.project.register.ProjectSummary.Money;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -152,11 +152,11 @@ public class ProjectList {
 
     /** Returns those of the projects that the current user may see. */
     public Set<UUID> seen(Collection<UUID> projects) {
-        return ReadOnce.read(
+        return RequestCache.read(
                 new Seen(Set.copyOf(projects)),
                 () -> projects.isEmpty()
                         ? Set.of()
-                        : reached("SELECT p.id FROM project p", " AND " + Among.ids("p.id", "projects"))
+                        : reached("SELECT p.id FROM project p", " AND " + IdConditions.ids("p.id", "projects"))
                                 .param("projects", projects.toArray(UUID[]::new))
                                 .query(UUID.class)
                                 .set());
@@ -168,7 +168,7 @@ public class ProjectList {
     Set<UUID> atWork(Collection<UUID> projects) {
         return projects.isEmpty()
                 ? Set.of()
-                : reached("SELECT p.id FROM project p", " AND " + Among.ids("p.id", "projects"))
+                : reached("SELECT p.id FROM project p", " AND " + IdConditions.ids("p.id", "projects"))
                         .param("bodies", new UUID[0])
                         .param("projects", projects.toArray(UUID[]::new))
                         .query(UUID.class)
@@ -177,15 +177,15 @@ public class ProjectList {
 
     /** Returns the visible projects whose name contains the search terms. */
     public List<UUID> called(String word, int limit) {
-        String pattern = SearchWords.longest(word);
+        String pattern = SearchPatterns.longest(word);
         // Use the text index first. Scanning by date would strip the accents from every name on the way.
         return reached(
                         "SELECT p.id FROM (SELECT * FROM project WHERE %s LIKE (SELECT :word) OFFSET 0) p"
-                                .formatted(SearchWords.against(SearchWords.plainSql("name"), pattern)),
-                        " AND (cardinality(:words) = 1 OR " + SearchWords.plainSql("p.name")
+                                .formatted(SearchPatterns.columnFor(SearchPatterns.plainSql("name"), pattern)),
+                        " AND (cardinality(:words) = 1 OR " + SearchPatterns.plainSql("p.name")
                                 + " LIKE ALL (:words)) ORDER BY p.proposed_at DESC LIMIT :rows")
                 .param("word", pattern)
-                .param("words", SearchWords.all(word))
+                .param("words", SearchPatterns.all(word))
                 .param("rows", limit)
                 .query(UUID.class)
                 .list();
@@ -211,10 +211,10 @@ public class ProjectList {
                 row.getString("name"),
                 row.getObject("initiative", UUID.class),
                 row.getString("initiative_name"),
-                StoredWord.of(ProjectKind.class, row.getString("kind")),
-                StoredWord.of(ProjectStage.class, row.getString("stage")),
-                StoredWord.of(Gate.class, row.getString("gate")),
-                StoredWord.of(ProjectStatus.class, row.getString("status")),
+                StoredEnum.of(ProjectKind.class, row.getString("kind")),
+                StoredEnum.of(ProjectStage.class, row.getString("stage")),
+                StoredEnum.of(Gate.class, row.getString("gate")),
+                StoredEnum.of(ProjectStatus.class, row.getString("status")),
                 budget,
                 macro.is(budget.total()),
                 row.getObject("held_until", LocalDate.class),

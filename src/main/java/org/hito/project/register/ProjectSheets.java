@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import org.hito.council.item.FrozenDocuments;
 import org.hito.document.DocumentView;
 import org.hito.document.FrozenFiles;
-import org.hito.platform.ReadOnce;
+import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -72,7 +72,7 @@ public class ProjectSheets implements FrozenDocuments, FrozenFiles {
 
     /** Oldest first. */
     public List<ProjectSheet> of(UUID project) {
-        return ReadOnce.read(
+        return RequestCache.read(
                 new Of(project), () -> jdbc.sql("SELECT * FROM project_sheet WHERE project = ? ORDER BY number")
                         .param(project)
                         .query(ROW)
@@ -96,7 +96,7 @@ public class ProjectSheets implements FrozenDocuments, FrozenFiles {
 
     /** Returns the projects submitted to any of the bodies, each with its matters. A consultation has no matter. */
     public Map<UUID, Set<UUID>> before(Collection<UUID> bodies) {
-        return ReadOnce.read(new Before(Set.copyOf(bodies)), () -> putBefore(bodies));
+        return RequestCache.read(new Before(Set.copyOf(bodies)), () -> putBefore(bodies));
     }
 
     private record Before(Set<UUID> bodies) {}

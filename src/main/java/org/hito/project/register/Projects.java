@@ -12,7 +12,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.NotFound;
-import org.hito.platform.ReadOnce;
+import org.hito.platform.RequestCache;
 import org.hito.workflow.task.ProjectNames;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -49,7 +49,7 @@ public class Projects implements ProjectNames {
 
     /** Returns the names of an initiative's projects by id. */
     public Map<UUID, String> names(UUID initiative) {
-        return ReadOnce.read(new In(initiative), () -> repository.namedIn(initiative)).stream()
+        return RequestCache.read(new In(initiative), () -> repository.namedIn(initiative)).stream()
                 .collect(Collectors.toMap(ProjectRepository.Named::id, ProjectRepository.Named::name));
     }
 
@@ -60,7 +60,7 @@ public class Projects implements ProjectNames {
     public List<Project> all(Collection<UUID> ids) {
         // Only single projects are cached for the request. A missing one, such as a project created after the as-of
         // date, is cached too.
-        return ids.size() == 1 ? ReadOnce.read(new One(ids.iterator().next()), () -> whole.all(ids)) : whole.all(ids);
+        return ids.size() == 1 ? RequestCache.read(new One(ids.iterator().next()), () -> whole.all(ids)) : whole.all(ids);
     }
 
     /** Returns the names of each working group's projects, in the order in which they were proposed. */
@@ -87,7 +87,7 @@ public class Projects implements ProjectNames {
 
     /** Returns the ids of an initiative's running projects, in lock order. */
     public List<UUID> running(UUID initiative) {
-        return ReadOnce.read(new RunningIn(initiative), () -> repository.running(initiative));
+        return RequestCache.read(new RunningIn(initiative), () -> repository.running(initiative));
     }
 
     /** Returns the ids of a working group's running projects, in lock order. */

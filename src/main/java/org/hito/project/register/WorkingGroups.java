@@ -8,9 +8,9 @@ import java.util.UUID;
 import org.hito.platform.Cursor;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
-import org.hito.platform.ReadOnce;
+import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
-import org.hito.platform.past.Past;
+import org.hito.platform.past.AsOfReader;
 import org.hito.workflow.task.GroupsOfPerson;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -37,16 +37,16 @@ public class WorkingGroups implements GroupsOfPerson {
             """;
 
     private final JdbcClient jdbc;
-    private final Past past;
+    private final AsOfReader asOfReader;
 
-    WorkingGroups(JdbcClient jdbc, Past past) {
-        this.past = past;
+    WorkingGroups(JdbcClient jdbc, AsOfReader asOfReader) {
+        this.asOfReader = asOfReader;
         this.jdbc = jdbc;
     }
 
     /** By theme. */
     public List<WorkingGroup> of(UUID initiative) {
-        return ReadOnce.read(
+        return RequestCache.read(
                 new In(initiative), () -> jdbc.sql(GROUPS + " WHERE g.initiative = ? ORDER BY g.theme, g.id")
                         .param(initiative)
                         .query(ROW)
@@ -56,7 +56,7 @@ public class WorkingGroups implements GroupsOfPerson {
     private record In(UUID initiative) {}
 
     public Optional<WorkingGroup> find(@Nullable UUID id) {
-        return ReadOnce.read(
+        return RequestCache.read(
                 new One(id),
                 () -> id == null
                         ? Optional.empty()
@@ -71,7 +71,7 @@ public class WorkingGroups implements GroupsOfPerson {
     /** Returns the person's groups as of today, even in an as-of view, because they grant access to projects. */
     @Override
     public List<UUID> groupsOf(UUID person) {
-        return past.now(() -> ReadOnce.read(
+        return asOfReader.now(() -> RequestCache.read(
                 new GroupsOf(person), () -> jdbc.sql("SELECT working_group FROM " + MEMBERSHIPS + " WHERE person = ?")
                         .param(person)
                         .query(UUID.class)

@@ -12,7 +12,7 @@ import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -70,10 +70,10 @@ public class Neighbours {
         UUID id = UUID.randomUUID();
         transaction.executeWithoutResult(status -> {
             if (table.all().size() >= MOST) {
-                throw new StateMoved("problem.too-many-communities", MOST);
+                throw new StateConflict("problem.too-many-communities", MOST);
             }
             if (!table.add(id, address, by, clock.instant())) {
-                throw StateMoved.slip("problem.community-known");
+                throw StateConflict.harmless("problem.community-known");
             }
             auditLog.record(AuditEntry.of(AuditStream.SYSTEM, "publication.community-named")
                     .with("address", address));

@@ -5,9 +5,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.NotAllowed;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.task.Notices;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -23,14 +23,14 @@ public class DecideOnPage {
     private final VersionTable table;
     private final VersionTrail trail;
     private final Notices notices;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final Clock clock;
 
-    DecideOnPage(VersionTable table, VersionTrail trail, Notices notices, CurrentActor currentActor, Clock clock) {
+    DecideOnPage(VersionTable table, VersionTrail trail, Notices notices, CurrentUser currentUser, Clock clock) {
         this.table = table;
         this.trail = trail;
         this.notices = notices;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.clock = clock;
     }
 
@@ -41,7 +41,7 @@ public class DecideOnPage {
         Instant now = clock.instant();
         table.published(it.initiative())
                 .ifPresent(before -> table.turn(before.id(), VersionStatus.REPLACED, null, now, null));
-        table.turn(id, VersionStatus.PUBLISHED, currentActor.person(), now, null);
+        table.turn(id, VersionStatus.PUBLISHED, currentUser.person(), now, null);
         trail.record("publication.published", it, now);
         tell("publication.published", it, "/public/initiatives/" + it.initiative());
     }
@@ -50,7 +50,7 @@ public class DecideOnPage {
     public void sendBack(UUID id, String remark) {
         PageVersion it = submitted(id);
         Instant now = clock.instant();
-        table.turn(id, VersionStatus.RETURNED, currentActor.person(), now, remark);
+        table.turn(id, VersionStatus.RETURNED, currentUser.person(), now, remark);
         trail.returned(it, remark, now);
         tell("publication.returned", it, "/initiatives/" + it.initiative() + "/publications");
     }
@@ -59,9 +59,9 @@ public class DecideOnPage {
         table.lock(table.get(id).initiative());
         PageVersion it = table.get(id);
         if (it.status() != VersionStatus.TO_APPROVE) {
-            throw new StateMoved("problem.publication-is." + it.status());
+            throw new StateConflict("problem.publication-is." + it.status());
         }
-        if (it.preparedBy().equals(currentActor.person())) {
+        if (it.preparedBy().equals(currentUser.person())) {
             throw new NotAllowed("problem.publication-own");
         }
         return it;

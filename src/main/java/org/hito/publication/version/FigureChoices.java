@@ -7,7 +7,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.hito.form.FormOption;
 import org.hito.platform.web.Amounts;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.hito.publication.page.PublicFigures;
 import org.hito.publication.page.PublicIndicator;
 import org.springframework.context.MessageSource;
@@ -28,12 +28,12 @@ class FigureChoices {
 
     private final MessageSource texts;
     private final Amounts amounts;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
 
-    FigureChoices(MessageSource texts, Amounts amounts, Moments moments) {
+    FigureChoices(MessageSource texts, Amounts amounts, DateFormatter dateFormatter) {
         this.texts = texts;
         this.amounts = amounts;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
     }
 
     /** Returns an option for each metric that has data. An indicator's option value is its id. */
@@ -62,7 +62,7 @@ class FigureChoices {
                 it.name(),
                 amounts.of(it.last().value()),
                 it.unit(),
-                moments.day(it.last().on()));
+                dateFormatter.day(it.last().on()));
     }
 
     private FormOption option(String figure, Object... args) {

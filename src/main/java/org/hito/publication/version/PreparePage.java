@@ -16,9 +16,9 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.publication.page.KnownFigures;
 import org.hito.publication.page.PublicFigures;
 import org.hito.publication.page.PublicPage;
@@ -51,7 +51,7 @@ public class PreparePage implements FormCommand<Initiative, PageVersion>, Subjec
     private final KnownTexts texts;
     private final FigureChoices choices;
     private final VersionTable table;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final CommunityCalendar calendar;
     private final Clock clock;
     private final JsonMapper json;
@@ -63,7 +63,7 @@ public class PreparePage implements FormCommand<Initiative, PageVersion>, Subjec
             KnownTexts texts,
             FigureChoices choices,
             VersionTable table,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             CommunityCalendar calendar,
             Clock clock,
             JsonMapper json) {
@@ -73,7 +73,7 @@ public class PreparePage implements FormCommand<Initiative, PageVersion>, Subjec
         this.texts = texts;
         this.choices = choices;
         this.table = table;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.calendar = calendar;
         this.clock = clock;
         this.json = json;
@@ -118,7 +118,7 @@ public class PreparePage implements FormCommand<Initiative, PageVersion>, Subjec
                 .work()
                 .unless(
                         table.of(it.id()).stream().anyMatch(one -> one.status() == VersionStatus.TO_APPROVE),
-                        () -> new StateMoved("problem.publication-waits"));
+                        () -> new StateConflict("problem.publication-waits"));
     }
 
     @Override
@@ -162,7 +162,7 @@ public class PreparePage implements FormCommand<Initiative, PageVersion>, Subjec
     @Override
     public PageVersion execute(Initiative it, FormInput input) {
         PreparePublicationForm form = input.validate(PreparePublicationForm.class);
-        return table.prepare(it.id(), content(it, form), input.data(), currentActor.person(), clock.instant());
+        return table.prepare(it.id(), content(it, form), input.data(), currentUser.person(), clock.instant());
     }
 
     @Override

@@ -9,7 +9,7 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.engine.Processes;
 import org.springframework.core.annotation.Order;
 
@@ -58,11 +58,11 @@ public class SubmitPage implements ButtonCommand<PageVersion, PageVersion> {
                 .and(initiatives.status(it.initiative()).work())
                 .unless(
                         it.status() != VersionStatus.PREPARED,
-                        () -> new StateMoved("problem.publication-is." + it.status()))
+                        () -> new StateConflict("problem.publication-is." + it.status()))
                 .unless(
                         it.status() == VersionStatus.PREPARED
                                 && approvers.of(it).isEmpty(),
-                        () -> new StateMoved("problem.publication-without-approver"));
+                        () -> new StateConflict("problem.publication-without-approver"));
     }
 
     @Override

@@ -9,7 +9,7 @@ import org.hito.initiative.Exclusion;
 import org.hito.initiative.InitiativeLocks;
 import org.hito.platform.CanonicalJson;
 import org.hito.platform.NotFound;
-import org.hito.platform.ReadOnce;
+import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
 import org.hito.platform.Sha256;
 import org.hito.publication.page.PublicPage;
@@ -67,7 +67,7 @@ class VersionTable {
      * a version never changes, so they are cached until the set of published versions changes.
      */
     List<PageVersion> published() {
-        return ReadOnce.read(new Published(), () -> {
+        return RequestCache.read(new Published(), () -> {
             List<PageVersion> known = lastRead;
             List<Standing> now = jdbc.sql(PUBLISHED.formatted("v.id, v.ended_at"))
                     .query(STANDING)

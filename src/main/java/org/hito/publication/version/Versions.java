@@ -9,7 +9,7 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.NotFound;
-import org.hito.platform.past.Past;
+import org.hito.platform.past.AsOfReader;
 import org.springframework.stereotype.Component;
 
 /**
@@ -24,7 +24,7 @@ public class Versions {
     private final InitiativeAccess access;
     private final Approvers approvers;
     private final People people;
-    private final Past past;
+    private final AsOfReader asOfReader;
 
     Versions(
             VersionTable table,
@@ -32,8 +32,8 @@ public class Versions {
             InitiativeAccess access,
             Approvers approvers,
             People people,
-            Past past) {
-        this.past = past;
+            AsOfReader asOfReader) {
+        this.asOfReader = asOfReader;
         this.table = table;
         this.initiatives = initiatives;
         this.access = access;
@@ -65,7 +65,7 @@ public class Versions {
     }
 
     public PageVersion of(UUID initiative, int number) {
-        return past.one(PageVersion::preparedAt, () -> of(initiative).stream()
+        return asOfReader.one(PageVersion::preparedAt, () -> of(initiative).stream()
                 .filter(it -> it.number() == number)
                 .findFirst()
                 .orElseThrow(() -> new NotFound(VersionTable.NOT_FOUND)));

@@ -15,9 +15,9 @@ import org.hito.initiative.InitiativeWoundUp;
 import org.hito.initiative.InitiativeWithdrawn;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamRole;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.engine.Processes;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.event.EventListener;
@@ -50,7 +50,7 @@ public class WithdrawPage implements ButtonCommand<PageVersion, PageVersion> {
     private final People people;
     private final Processes processes;
     private final VersionTrail trail;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final Clock clock;
 
     WithdrawPage(
@@ -61,7 +61,7 @@ public class WithdrawPage implements ButtonCommand<PageVersion, PageVersion> {
             People people,
             Processes processes,
             VersionTrail trail,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             Clock clock) {
         this.table = table;
         this.initiatives = initiatives;
@@ -70,7 +70,7 @@ public class WithdrawPage implements ButtonCommand<PageVersion, PageVersion> {
         this.people = people;
         this.processes = processes;
         this.trail = trail;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.clock = clock;
     }
 
@@ -80,7 +80,7 @@ public class WithdrawPage implements ButtonCommand<PageVersion, PageVersion> {
         Permission permission = answerable
                 ? Permission.granted()
                 : access.permission(initiatives.get(it.initiative()), TeamRole.DIRECTOR);
-        return permission.unless(!standing(it), () -> new StateMoved("problem.publication-is." + it.status()));
+        return permission.unless(!standing(it), () -> new StateConflict("problem.publication-is." + it.status()));
     }
 
     private static boolean standing(PageVersion it) {
@@ -89,7 +89,7 @@ public class WithdrawPage implements ButtonCommand<PageVersion, PageVersion> {
 
     @Override
     public PageVersion execute(PageVersion it) {
-        withdraw(it, currentActor.person());
+        withdraw(it, currentUser.person());
         return table.get(it.id());
     }
 

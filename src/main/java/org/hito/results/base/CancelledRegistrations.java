@@ -6,7 +6,7 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.organisation.register.OrganisationProfileSource;
 import org.hito.organisation.register.Organisation;
 import org.hito.platform.TaxId;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.hito.spreadsheet.mapping.Message;
 import org.springframework.context.MessageSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -18,13 +18,13 @@ class CancelledRegistrations implements OrganisationProfileSource {
 
     private final JdbcClient jdbc;
     private final InitiativeAccess access;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
     private final MessageSource texts;
 
-    CancelledRegistrations(JdbcClient jdbc, InitiativeAccess access, Moments moments, MessageSource texts) {
+    CancelledRegistrations(JdbcClient jdbc, InitiativeAccess access, DateFormatter dateFormatter, MessageSource texts) {
         this.jdbc = jdbc;
         this.access = access;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
         this.texts = texts;
     }
 
@@ -43,7 +43,7 @@ class CancelledRegistrations implements OrganisationProfileSource {
                         """
                                 .formatted(InitiativeAccess.SEEN)))
                 .param("nit", FirmCounter.number(nit))
-                .query((row, index) -> Message.of("base.cancelled.sign", moments.day(row.getObject(1, LocalDate.class)))
+                .query((row, index) -> Message.of("base.cancelled.sign", dateFormatter.day(row.getObject(1, LocalDate.class)))
                         .in(texts))
                 .list();
     }

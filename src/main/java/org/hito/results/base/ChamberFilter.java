@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.platform.BadInput;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 
 /** Matches the chambers that a cluster names with those in an extract, which has short names such as "ABURRA SUR". */
 final class ChamberFilter {
@@ -23,7 +23,7 @@ final class ChamberFilter {
     ChamberFilter(ClusterScope scope) {
         named = Stream.of(scope.chambers().split("[,;]"))
                 .map(String::strip)
-                .filter(it -> !PlainName.of(it).isEmpty())
+                .filter(it -> !NameNormaliser.of(it).isEmpty())
                 .toList();
         unmatched = new ArrayList<>(named);
     }
@@ -45,12 +45,12 @@ final class ChamberFilter {
     /** A part of the name is enough. The file may also lack the region: "MEDELLIN" is "Medellín para Antioquia". */
     private static boolean matches(String typed, String written) {
         String wanted = shortName(typed);
-        return (" " + PlainName.of(written) + " ").contains(" " + wanted + " ")
+        return (" " + NameNormaliser.of(written) + " ").contains(" " + wanted + " ")
                 || wanted.startsWith(shortName(written) + " para ");
     }
 
     private static String shortName(String name) {
-        return TITLE.matcher(PlainName.of(name)).replaceFirst("");
+        return TITLE.matcher(NameNormaliser.of(name)).replaceFirst("");
     }
 
     /** A misspelt name would otherwise leave out a whole chamber unnoticed. */

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import org.hito.form.activity.ActivityClass;
 import org.hito.form.activity.ActivityClasses;
 import org.hito.form.activity.ActivityCodes;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 
 /**
  * Which rows of the register belong to a cluster.
@@ -28,7 +28,7 @@ public record ClusterScope(UUID initiative, String codes, String chambers) {
 
     List<String> chamberWords() {
         return Stream.of(chambers.split("[,;]"))
-                .map(PlainName::of)
+                .map(NameNormaliser::of)
                 .filter(it -> !it.isEmpty())
                 .sorted()
                 .toList();

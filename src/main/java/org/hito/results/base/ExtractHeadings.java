@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 import org.hito.spreadsheet.mapping.Vocabulary;
 import org.hito.spreadsheet.table.Sheet;
 import org.springframework.context.MessageSource;
@@ -48,7 +48,7 @@ final class ExtractHeadings {
     }
 
     private Optional<SourceColumn> recognise(int index, String heading) {
-        Matcher named = REVISION.matcher(PlainName.of(heading));
+        Matcher named = REVISION.matcher(NameNormaliser.of(heading));
         Integer revision = named.find() ? Integer.valueOf(named.group(1)) : null;
         String plain = named.replaceFirst("");
         ExtractColumn accepted = vocabulary.find(plain);

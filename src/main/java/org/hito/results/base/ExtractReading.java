@@ -128,7 +128,7 @@ final class ExtractReading {
             String cell = cells.apply(column);
             // A number whose last digit does not fit is read whole, even if the others have a check digit.
             Optional<TaxId.Typed> nit = TaxIdColumn.read(cell, verdict == CheckDigit.INCLUDED)
-                    .filter(TaxId.Typed::right)
+                    .filter(TaxId.Typed::hasValidCheckDigit)
                     .or(() -> TaxId.read(cell));
             if (nit.isPresent()) {
                 return FirmCounter.number(nit.get().taxId());

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.hito.platform.BadInput;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.mapping.Question;
@@ -43,7 +43,7 @@ final class ExtractStatuses {
     }
 
     private static String key(String status) {
-        return KEY + PlainName.of(status).toUpperCase(Locale.ROOT).replaceAll("\\W", "_");
+        return KEY + NameNormaliser.of(status).toUpperCase(Locale.ROOT).replaceAll("\\W", "_");
     }
 
     RegistrationStatus of(String written) {

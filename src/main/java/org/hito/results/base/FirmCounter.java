@@ -13,7 +13,7 @@ import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 import org.hito.form.activity.ActivityCodes;
 import org.hito.platform.BadInput;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 import org.hito.platform.TaxId;
 import org.hito.platform.TooLarge;
 import org.jspecify.annotations.Nullable;
@@ -111,7 +111,7 @@ final class FirmCounter implements Consumer<RegisterRow> {
             matched = Arrays.copyOf(matched, matches * 2);
         }
         matched[matches++] = nit * RENEWALS + renewal(row.renewed());
-        String chamber = PlainName.of(row.chamber());
+        String chamber = NameNormaliser.of(row.chamber());
         if (!chamber.isEmpty() && chambersCounted.size() < MAX_CHAMBERS) {
             chambersCounted.add(chamber);
         }

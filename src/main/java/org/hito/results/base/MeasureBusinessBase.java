@@ -9,7 +9,7 @@ import org.hito.command.Redirect;
 import org.hito.form.FormOption;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.platform.web.Amounts;
 import org.hito.results.indicator.IndicatorSubject;
 import org.hito.results.indicator.Indicators;
@@ -68,7 +68,7 @@ public class MeasureBusinessBase implements FormCommand<RegisterExtract, Measure
     @Override
     public Permission precondition(RegisterExtract extract) {
         return Permission.granted()
-                .unless(indicatorsFor(extract).isEmpty(), () -> StateMoved.slip("problem.extract-no-indicator"));
+                .unless(indicatorsFor(extract).isEmpty(), () -> StateConflict.harmless("problem.extract-no-indicator"));
     }
 
     @Override

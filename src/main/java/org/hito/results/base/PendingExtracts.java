@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.BadInput;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.Question;
 import org.springframework.beans.factory.DisposableBean;
@@ -47,14 +47,14 @@ public class PendingExtracts implements DisposableBean {
     private final LoadExtract load;
     private final BusinessBases bases;
     private final TeamAccess team;
-    private final CurrentActor actor;
+    private final CurrentUser currentUser;
     private final Clock clock;
 
-    PendingExtracts(LoadExtract load, BusinessBases bases, TeamAccess team, CurrentActor actor, Clock clock) {
+    PendingExtracts(LoadExtract load, BusinessBases bases, TeamAccess team, CurrentUser currentUser, Clock clock) {
         this.load = load;
         this.bases = bases;
         this.team = team;
-        this.actor = actor;
+        this.currentUser = currentUser;
         this.clock = clock;
     }
 
@@ -94,7 +94,7 @@ public class PendingExtracts implements DisposableBean {
             }
             return counted;
         } finally {
-            if (counted || byPerson.putIfAbsent(actor.person(), waiting) != null) {
+            if (counted || byPerson.putIfAbsent(currentUser.person(), waiting) != null) {
                 waiting.upload.close();
             }
         }
@@ -109,17 +109,17 @@ public class PendingExtracts implements DisposableBean {
     }
 
     private Optional<Waiting> mine(Initiative initiative) {
-        return Optional.ofNullable(byPerson.get(actor.person()))
+        return Optional.ofNullable(byPerson.get(currentUser.person()))
                 .filter(it -> it.upload.initiative().equals(initiative.id()));
     }
 
     /** Of two concurrent requests, only one gets the extract. */
     private Optional<Waiting> take(Initiative initiative, String id) {
-        return mine(initiative).filter(it -> it.id().equals(id) && byPerson.remove(actor.person(), it));
+        return mine(initiative).filter(it -> it.id().equals(id) && byPerson.remove(currentUser.person(), it));
     }
 
     private void put(Waiting waiting) {
-        Waiting replaced = byPerson.put(actor.person(), waiting);
+        Waiting replaced = byPerson.put(currentUser.person(), waiting);
         if (replaced != null) {
             replaced.upload.close();
         }

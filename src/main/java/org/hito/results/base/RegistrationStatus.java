@@ -2,7 +2,7 @@ package org.hito.results.base;
 
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 
 /** What the status of a registration means for the count. */
 enum RegistrationStatus {
@@ -20,7 +20,7 @@ enum RegistrationStatus {
 
     /** Empty for a status that the open data does not use, such as a chamber's own code. */
     static Optional<RegistrationStatus> of(String written) {
-        String plain = PlainName.of(written);
+        String plain = NameNormaliser.of(written);
         if (LIVE.matcher(plain).matches()) {
             return Optional.of(ACTIVE);
         }

@@ -10,9 +10,9 @@ import org.hito.council.item.ItemKind;
 import org.hito.council.item.Question;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.web.Amounts;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.hito.results.indicator.Baseline;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.indicator.Target;
@@ -25,17 +25,17 @@ import org.springframework.stereotype.Component;
 class BaselineQuestion implements TitleTemplates {
 
     private final Initiatives initiatives;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final Amounts amounts;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
     private final MessageSource texts;
 
     BaselineQuestion(
-            Initiatives initiatives, CurrentActor currentActor, Amounts amounts, Moments moments, MessageSource texts) {
+            Initiatives initiatives, CurrentUser currentUser, Amounts amounts, DateFormatter dateFormatter, MessageSource texts) {
         this.initiatives = initiatives;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.amounts = amounts;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
         this.texts = texts;
     }
 
@@ -51,7 +51,7 @@ class BaselineQuestion implements TitleTemplates {
                 text(indicator, form),
                 List.of(),
                 List.of(),
-                currentActor.person());
+                currentUser.person());
     }
 
     @Override
@@ -86,12 +86,12 @@ class BaselineQuestion implements TitleTemplates {
     }
 
     String said(Baseline it) {
-        return say("results.item.baseline", amounts.unambiguous(it.value()), moments.day(it.on()), it.source());
+        return say("results.item.baseline", amounts.unambiguous(it.value()), dateFormatter.day(it.on()), it.source());
     }
 
     String targets(List<Target> targets) {
         return targets.stream()
-                .map(it -> amounts.unambiguous(it.value()) + " (" + moments.day(it.by()) + ")")
+                .map(it -> amounts.unambiguous(it.value()) + " (" + dateFormatter.day(it.by()) + ")")
                 .collect(Collectors.joining(", "));
     }
 

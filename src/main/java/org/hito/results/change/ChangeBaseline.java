@@ -15,9 +15,9 @@ import org.hito.form.FieldError;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.results.indicator.Baseline;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.indicator.TargetDays;
@@ -45,7 +45,7 @@ public class ChangeBaseline implements FormCommand<Indicator, None> {
     private final Initiatives initiatives;
     private final PutToVote council;
     private final AuditLog auditLog;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final CommunityCalendar calendar;
     private final Clock clock;
     private final TeamAccess access;
@@ -57,7 +57,7 @@ public class ChangeBaseline implements FormCommand<Indicator, None> {
             Initiatives initiatives,
             PutToVote council,
             AuditLog auditLog,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             CommunityCalendar calendar,
             Clock clock,
             TeamAccess access,
@@ -67,7 +67,7 @@ public class ChangeBaseline implements FormCommand<Indicator, None> {
         this.initiatives = initiatives;
         this.council = council;
         this.auditLog = auditLog;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.calendar = calendar;
         this.clock = clock;
         this.access = access;
@@ -87,16 +87,16 @@ public class ChangeBaseline implements FormCommand<Indicator, None> {
     @Override
     public Permission precondition(Indicator it) {
         return Permission.granted()
-                .unless(it.baseline() == null, () -> new StateMoved("problem.baseline-missing", it.name()))
+                .unless(it.baseline() == null, () -> new StateConflict("problem.baseline-missing", it.name()))
                 .unless(
                         initiatives.get(it.initiative()).body() == null,
-                        () -> new StateMoved("problem.no-deciding-body"))
+                        () -> new StateConflict("problem.no-deciding-body"))
                 .unless(
                         changes.pending(it.id()).isPresent(),
-                        () -> new StateMoved("problem.baseline-change-pending", it.name()))
+                        () -> new StateConflict("problem.baseline-change-pending", it.name()))
                 .unless(
                         corrections.pending(it).isPresent(),
-                        () -> new StateMoved("problem.indicator-change-pending", it.name()));
+                        () -> new StateConflict("problem.indicator-change-pending", it.name()));
     }
 
     @Override
@@ -113,7 +113,7 @@ public class ChangeBaseline implements FormCommand<Indicator, None> {
                 item,
                 BaselineChange.Status.PENDING);
         Instant now = clock.instant();
-        changes.add(asked, currentActor.person(), now);
+        changes.add(asked, currentUser.person(), now);
         auditLog.record(AuditEntry.of(AuditStream.initiative(indicator.initiative()), "results.baseline-change-asked")
                 .with("id", id.toString())
                 .with("indicator", indicator.name())

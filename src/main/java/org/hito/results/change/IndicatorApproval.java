@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.council.round.PutToVote;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.CurrentActor;
-import org.hito.platform.StateMoved;
+import org.hito.platform.CurrentUser;
+import org.hito.platform.StateConflict;
 import org.hito.register.Approval;
 import org.hito.register.StoredRow;
 import org.hito.results.indicator.Indicator;
@@ -31,7 +31,7 @@ class IndicatorApproval implements Approval {
     private final IndicatorChanges changes;
     private final IndicatorQuestion question;
     private final PutToVote council;
-    private final CurrentActor actor;
+    private final CurrentUser currentUser;
     private final CommunityCalendar calendar;
 
     IndicatorApproval(
@@ -41,7 +41,7 @@ class IndicatorApproval implements Approval {
             IndicatorChanges changes,
             IndicatorQuestion question,
             PutToVote council,
-            CurrentActor actor,
+            CurrentUser currentUser,
             CommunityCalendar calendar) {
         this.indicators = indicators;
         this.measurements = measurements;
@@ -49,7 +49,7 @@ class IndicatorApproval implements Approval {
         this.changes = changes;
         this.question = question;
         this.council = council;
-        this.actor = actor;
+        this.currentUser = currentUser;
         this.calendar = calendar;
     }
 
@@ -68,7 +68,7 @@ class IndicatorApproval implements Approval {
         List<Target> targets = columns.has(IndicatorRegister.TARGETS)
                 ? IndicatorRegister.targets(columns.path(IndicatorRegister.TARGETS))
                 : indicator.running().targets();
-        IndicatorChange change = IndicatorChange.correction(indicator, meaning, targets, grounds, actor.person());
+        IndicatorChange change = IndicatorChange.correction(indicator, meaning, targets, grounds, currentUser.person());
         boolean pastTargets = Stream.concat(change.removedTargets().stream(), change.addedTargets().stream())
                 .anyMatch(it -> !it.by().isAfter(calendar.today()));
         if (meaning.isEmpty() && !pastTargets) {
@@ -95,15 +95,15 @@ class IndicatorApproval implements Approval {
     public UUID askToAnnul(StoredRow row, String grounds) {
         Indicator indicator = indicators.ofTask(row.id());
         requireNothingPending(indicator);
-        return ask(indicator, IndicatorChange.annulment(indicator, grounds, actor.person()));
+        return ask(indicator, IndicatorChange.annulment(indicator, grounds, currentUser.person()));
     }
 
     private void requireNothingPending(Indicator indicator) {
         if (baselines.pending(indicator.id()).isPresent()) {
-            throw new StateMoved("problem.baseline-change-pending", indicator.name());
+            throw new StateConflict("problem.baseline-change-pending", indicator.name());
         }
         if (changes.pending(indicator).isPresent()) {
-            throw new StateMoved("problem.indicator-change-pending", indicator.name());
+            throw new StateConflict("problem.indicator-change-pending", indicator.name());
         }
     }
 

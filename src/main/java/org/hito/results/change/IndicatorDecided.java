@@ -11,8 +11,8 @@ import org.hito.council.item.SupersededDecisions;
 import org.hito.council.round.Recallable;
 import org.hito.council.round.RoundClosed;
 import org.hito.council.rule.Outcome;
-import org.hito.platform.Actor;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.ActingUser;
+import org.hito.platform.CurrentUser;
 import org.hito.register.RowCorrections;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.indicator.Indicators;
@@ -35,7 +35,7 @@ class IndicatorDecided implements Recallable {
     private final RowCorrections register;
     private final SupersededDecisions supersededDecisions;
     private final Notices notices;
-    private final CurrentActor actor;
+    private final CurrentUser currentUser;
     private final AuditLog auditLog;
     private final JsonMapper json;
 
@@ -45,7 +45,7 @@ class IndicatorDecided implements Recallable {
             RowCorrections indicatorCorrectionRegister,
             SupersededDecisions supersededDecisions,
             Notices notices,
-            CurrentActor actor,
+            CurrentUser currentUser,
             AuditLog auditLog,
             JsonMapper json) {
         this.changes = changes;
@@ -53,7 +53,7 @@ class IndicatorDecided implements Recallable {
         this.register = indicatorCorrectionRegister;
         this.supersededDecisions = supersededDecisions;
         this.notices = notices;
-        this.actor = actor;
+        this.currentUser = currentUser;
         this.auditLog = auditLog;
         this.json = json;
     }
@@ -88,7 +88,7 @@ class IndicatorDecided implements Recallable {
         auditLog.record(IndicatorChanges.entry(event, initiative, item, change));
         if (approved && !prevented) {
             // The change is logged under the person who asked for it, and not under whoever cast the last ballot.
-            actor.as(Actor.person(change.askedBy()), () -> {
+            currentUser.as(ActingUser.person(change.askedBy()), () -> {
                 apply(indicator, change);
                 return true;
             });

@@ -11,7 +11,7 @@ import org.hito.council.item.TitleTemplates;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.Question;
 import org.hito.initiative.Initiatives;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.indicator.Target;
 import org.hito.results.measurement.Measurements;
@@ -39,7 +39,7 @@ class IndicatorQuestion implements TitleTemplates {
     Question about(Indicator indicator, IndicatorChange change) {
         UUID body = initiatives.get(indicator.initiative()).body();
         if (body == null) {
-            throw new StateMoved("problem.no-deciding-body");
+            throw new StateConflict("problem.no-deciding-body");
         }
         return new Question(
                 body,

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.hito.form.FieldError;
 import org.hito.initiative.TeamAccess;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 import org.hito.register.Registers;
 import org.hito.register.RowCorrections;
 import org.hito.register.StoredRow;
@@ -128,7 +128,7 @@ class IndicatorRegister {
         Indicator indicator = indicators.seen(row.id());
         List<FieldError> errors = new ArrayList<>();
         answers.text(NAME)
-                .filter(it -> !PlainName.of(it).equals(PlainName.of(indicator.name())))
+                .filter(it -> !NameNormaliser.of(it).equals(NameNormaliser.of(indicator.name())))
                 .ifPresent(it -> errors.addAll(indicators.nameTaken(row.initiative(), it)));
         List<LocalDate> stored =
                 indicator.running().targets().stream().map(Target::by).toList();

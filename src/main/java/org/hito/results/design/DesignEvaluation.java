@@ -17,7 +17,7 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Permission;
 import org.hito.platform.web.Amounts;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.hito.results.indicator.Baseline;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.indicator.IndicatorSubject;
@@ -49,7 +49,7 @@ public class DesignEvaluation
     private final People people;
     private final AuditLog auditLog;
     private final Amounts amounts;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
     private final JsonMapper json;
     private final Clock clock;
 
@@ -60,7 +60,7 @@ public class DesignEvaluation
             People people,
             AuditLog auditLog,
             Amounts amounts,
-            Moments moments,
+            DateFormatter dateFormatter,
             JsonMapper json,
             Clock clock) {
         this.designs = designs;
@@ -69,7 +69,7 @@ public class DesignEvaluation
         this.people = people;
         this.auditLog = auditLog;
         this.amounts = amounts;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
         this.json = json;
         this.clock = clock;
     }
@@ -133,7 +133,7 @@ public class DesignEvaluation
                 .map(it -> {
                     Baseline baseline = Objects.requireNonNull(it.baseline());
                     return "%s: %s %s (%s)"
-                            .formatted(it.name(), amounts.of(baseline.value()), it.unit(), moments.day(baseline.on()));
+                            .formatted(it.name(), amounts.of(baseline.value()), it.unit(), dateFormatter.day(baseline.on()));
                 })
                 .reduce((one, other) -> one + "\n" + other);
     }

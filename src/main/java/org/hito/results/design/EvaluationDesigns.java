@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.platform.Rows;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -66,7 +66,7 @@ public class EvaluationDesigns {
                     .param("at", Timestamp.from(it.at()))
                     .update();
         } catch (DuplicateKeyException sameVersion) {
-            throw StateMoved.slip("problem.evaluation-design-changed");
+            throw StateConflict.harmless("problem.evaluation-design-changed");
         }
     }
 }

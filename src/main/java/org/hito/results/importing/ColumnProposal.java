@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hito.platform.BadInput;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 import org.hito.spreadsheet.mapping.ColumnChoice;
 import org.hito.spreadsheet.mapping.ImportTarget;
 import org.hito.spreadsheet.table.Cell;
@@ -163,7 +163,7 @@ final class ColumnProposal {
     }
 
     private Column find(String name) {
-        List<Column> byHeading = free(it -> PlainName.of(it.heading()).equals(PlainName.of(name)));
+        List<Column> byHeading = free(it -> NameNormaliser.of(it.heading()).equals(NameNormaliser.of(name)));
         return Stream.of(
                         free(it -> it.heading().equals(name)),
                         free(it -> Sheet.letter(it.index()).equalsIgnoreCase(name)),

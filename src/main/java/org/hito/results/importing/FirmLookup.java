@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.OrganisationBatches;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 import org.hito.platform.TaxId;
 import org.jspecify.annotations.Nullable;
 
@@ -24,16 +24,16 @@ final class FirmLookup {
             byTaxId.putAll(register.numbered(
                     cells.stream().flatMap(it -> taxId(it).stream()).distinct().toList()));
             register.named(cells.stream()
-                            .map(it -> PlainName.of(it.firm()))
+                            .map(it -> NameNormaliser.of(it.firm()))
                             .distinct()
                             .toList())
-                    .forEach(it -> byName.putIfAbsent(PlainName.of(it.name()), it));
+                    .forEach(it -> byName.putIfAbsent(NameNormaliser.of(it.name()), it));
         }
     }
 
     @Nullable
     Organisation find(ValueCell cell) {
-        return cell.isOfFirm() ? taxId(cell).map(byTaxId::get).orElse(byName.get(PlainName.of(cell.firm()))) : null;
+        return cell.isOfFirm() ? taxId(cell).map(byTaxId::get).orElse(byName.get(NameNormaliser.of(cell.firm()))) : null;
     }
 
     private static Optional<String> taxId(ValueCell cell) {

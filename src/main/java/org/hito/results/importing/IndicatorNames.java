@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 import org.hito.results.indicator.Indicator;
 
 /** Finds the indicators of an initiative by what a file or a caller calls them. */
@@ -22,7 +22,7 @@ final class IndicatorNames {
             List<String> names = List.of(
                     indicator.name(), withUnit(indicator), indicator.id().toString());
             index(exact, names.stream().map(IndicatorNames::lowerCase), indicator);
-            index(plain, names.stream().map(PlainName::of), indicator);
+            index(plain, names.stream().map(NameNormaliser::of), indicator);
         }
     }
 
@@ -38,7 +38,7 @@ final class IndicatorNames {
     /** By id or name, with or without the unit. Accents and punctuation matter only if the name matches exactly. */
     List<Indicator> matching(String name) {
         List<Indicator> same = exact.get(lowerCase(name));
-        return same != null ? same : plain.getOrDefault(PlainName.of(name), List.of());
+        return same != null ? same : plain.getOrDefault(NameNormaliser.of(name), List.of());
     }
 
     boolean knows(String name) {

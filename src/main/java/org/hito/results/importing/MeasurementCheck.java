@@ -14,7 +14,7 @@ import org.hito.form.FieldError;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.OrganisationBatches;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.measurement.Measurement;
 import org.hito.results.measurement.Measurements;
@@ -109,7 +109,7 @@ class MeasurementCheck {
                 firm == null ? stored.getOrDefault(new Slot(indicator.id(), form.day()), List.of()) : List.of();
         List<Measurement> equal = sameDay.stream()
                 .filter(it -> it.value().compareTo(form.value()) == 0)
-                .filter(it -> source.isEmpty() || PlainName.of(it.source()).equals(PlainName.of(source)))
+                .filter(it -> source.isEmpty() || NameNormaliser.of(it.source()).equals(NameNormaliser.of(source)))
                 .toList();
         if (!equal.isEmpty()) {
             return new CheckedValue(

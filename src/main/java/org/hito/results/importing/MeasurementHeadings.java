@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 import org.hito.spreadsheet.mapping.Vocabulary;
 import org.hito.spreadsheet.table.Cell;
 import org.hito.spreadsheet.value.DateColumn;
@@ -63,7 +63,7 @@ final class MeasurementHeadings {
     }
 
     private static String plain(String heading) {
-        return PlainName.of(heading.replace("%", " porcentaje ").replace("#", " nro "));
+        return NameNormaliser.of(heading.replace("%", " porcentaje ").replace("#", " nro "));
     }
 
     Vocabulary<String> vocabulary() {

@@ -14,7 +14,7 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
 import org.hito.initiative.TeamAccess;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.measurement.FirmValue;
 import org.hito.results.measurement.FirmValues;
@@ -34,7 +34,7 @@ class MeasurementWriter {
     private final RecordMeasurement record;
     private final FirmValues firms;
     private final ImportProgress progress;
-    private final CurrentActor actor;
+    private final CurrentUser currentUser;
     private final AuditLog auditLog;
     private final Clock clock;
     private final ImportBatches batches;
@@ -43,14 +43,14 @@ class MeasurementWriter {
             RecordMeasurement record,
             FirmValues firms,
             ImportProgress progress,
-            CurrentActor actor,
+            CurrentUser currentUser,
             AuditLog auditLog,
             Clock clock,
             ImportBatches batches) {
         this.record = record;
         this.firms = firms;
         this.progress = progress;
-        this.actor = actor;
+        this.currentUser = currentUser;
         this.auditLog = auditLog;
         this.clock = clock;
         this.batches = batches;
@@ -127,7 +127,7 @@ class MeasurementWriter {
                 form.value(),
                 form.day(),
                 form.source().strip(),
-                actor.person(),
+                currentUser.person(),
                 clock.instant());
     }
 }

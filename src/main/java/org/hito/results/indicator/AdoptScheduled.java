@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 import org.hito.annulment.Annulments;
 import org.hito.initiative.InitiativeOperating;
 import org.hito.initiative.Initiatives;
-import org.hito.platform.Actor;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.ActingUser;
+import org.hito.platform.CurrentUser;
 import org.hito.workflow.task.FormEntries;
 import org.hito.workflow.task.FormEntry;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
@@ -33,7 +33,7 @@ class AdoptScheduled {
     private final Responsible responsible;
     private final IndicatorTable table;
     private final IndicatorTrail trail;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final TransactionTemplate transaction;
     private final Clock clock;
     private final Annulments annulments;
@@ -44,7 +44,7 @@ class AdoptScheduled {
             Responsible responsible,
             IndicatorTable table,
             IndicatorTrail trail,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             TransactionTemplate transaction,
             Clock clock,
             Annulments annulments) {
@@ -53,7 +53,7 @@ class AdoptScheduled {
         this.responsible = responsible;
         this.table = table;
         this.trail = trail;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.transaction = transaction;
         this.clock = clock;
         this.annulments = annulments;
@@ -66,7 +66,7 @@ class AdoptScheduled {
                 .filter(it -> annulments.page(it, "indicator", null, 1).items().isEmpty())
                 .toList();
         if (!unmeasured.isEmpty()) {
-            currentActor.as(Actor.PROCESS, () -> {
+            currentUser.as(ActingUser.PROCESS, () -> {
                 unmeasured.forEach(it -> transaction.executeWithoutResult(status -> adopt(it)));
                 return unmeasured;
             });

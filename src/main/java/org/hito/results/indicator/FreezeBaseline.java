@@ -6,7 +6,7 @@ import org.hito.command.None;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
@@ -51,7 +51,7 @@ public class FreezeBaseline implements FormCommand<Indicator, None> {
     @Override
     public Permission precondition(Indicator it) {
         return Permission.granted()
-                .unless(it.baseline() != null, () -> new StateMoved("problem.baseline-frozen", it.name()));
+                .unless(it.baseline() != null, () -> new StateConflict("problem.baseline-frozen", it.name()));
     }
 
     @Override

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.platform.ReadOnce;
-import org.hito.platform.StoredWord;
+import org.hito.platform.RequestCache;
+import org.hito.platform.StoredEnum;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -59,7 +59,7 @@ class IndicatorTable {
     }
 
     Optional<Indicator> find(UUID id) {
-        return ReadOnce.read(new One(id), () -> jdbc
+        return RequestCache.read(new One(id), () -> jdbc
                 .sql(SELECT + " WHERE i.id = ? ORDER BY s.number, t.by_day, t.position")
                 .param(id)
                 .query(IndicatorTable::read)
@@ -189,15 +189,15 @@ class IndicatorTable {
         return new Indicator(
                 id,
                 row.getObject("initiative", UUID.class),
-                StoredWord.of(IndicatorSubject.class, row.getString("subject")),
+                StoredEnum.of(IndicatorSubject.class, row.getString("subject")),
                 row.getString("name"),
-                StoredWord.of(ResultArea.class, row.getString("area")),
-                StoredWord.of(ResultLevel.class, row.getString("level")),
+                StoredEnum.of(ResultArea.class, row.getString("area")),
+                StoredEnum.of(ResultLevel.class, row.getString("level")),
                 row.getString("unit"),
-                StoredWord.of(Direction.class, row.getString("direction")),
+                StoredEnum.of(Direction.class, row.getString("direction")),
                 row.getString("source"),
                 row.getObject("responsible", UUID.class),
-                StoredWord.of(Frequency.class, row.getString("frequency")),
+                StoredEnum.of(Frequency.class, row.getString("frequency")),
                 row.getTimestamp("defined_at").toInstant(),
                 new ArrayList<>());
     }

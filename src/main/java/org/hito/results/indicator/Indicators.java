@@ -10,8 +10,8 @@ import org.hito.form.FieldError;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.NotFound;
-import org.hito.platform.PlainName;
-import org.hito.platform.past.Past;
+import org.hito.platform.NameNormaliser;
+import org.hito.platform.past.AsOfReader;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -26,14 +26,14 @@ public class Indicators {
     private final InitiativeAccess access;
     private final TeamAccess team;
     private final Clock clock;
-    private final Past past;
+    private final AsOfReader asOfReader;
 
-    Indicators(IndicatorTable table, InitiativeAccess access, TeamAccess team, Clock clock, Past past) {
+    Indicators(IndicatorTable table, InitiativeAccess access, TeamAccess team, Clock clock, AsOfReader asOfReader) {
         this.table = table;
         this.access = access;
         this.team = team;
         this.clock = clock;
-        this.past = past;
+        this.asOfReader = asOfReader;
     }
 
     /** Returns the initiative indicators before the cluster indicators, each ordered by name. */
@@ -74,7 +74,7 @@ public class Indicators {
     }
 
     public Indicator seen(UUID id) {
-        return past.there("results_indicator", id, () -> known(id));
+        return asOfReader.readExisting("results_indicator", id, () -> known(id));
     }
 
     private Indicator known(UUID id) {
@@ -107,7 +107,7 @@ public class Indicators {
      */
     public List<FieldError> nameTaken(UUID initiative, String name) {
         return all(initiative).stream()
-                .filter(it -> PlainName.of(it.name()).equals(PlainName.of(name)))
+                .filter(it -> NameNormaliser.of(it.name()).equals(NameNormaliser.of(name)))
                 .findFirst()
                 .map(it -> new FieldError("name", "option", Map.of("kind", "indicator-named", "limit", it.name())))
                 .stream()

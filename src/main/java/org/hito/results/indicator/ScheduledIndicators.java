@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.hito.platform.Constants;
+import org.hito.platform.EnumParser;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -52,8 +52,8 @@ final class ScheduledIndicators {
         return new Scheduled(
                 activity.path("indicator").asString().strip(),
                 activity.path("unit").asString("").strip(),
-                Constants.of(ResultArea.values(), activity.path("area").asString()),
-                Constants.of(ResultLevel.values(), activity.path("resultLevel").asString()),
+                EnumParser.of(ResultArea.values(), activity.path("area").asString()),
+                EnumParser.of(ResultLevel.values(), activity.path("resultLevel").asString()),
                 target.compareTo(baseline) < 0 ? Direction.DOWN : Direction.UP,
                 frequency,
                 new Baseline(

@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.hito.form.FormOption;
 import org.hito.platform.web.Amounts;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.hito.results.indicator.Indicator;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
@@ -27,13 +27,13 @@ class MeasurementCorrections {
     private static final String NONE = "NONE";
 
     private final Measurements measurements;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
     private final Amounts amounts;
     private final MessageSource texts;
 
-    MeasurementCorrections(Measurements measurements, Moments moments, Amounts amounts, MessageSource texts) {
+    MeasurementCorrections(Measurements measurements, DateFormatter dateFormatter, Amounts amounts, MessageSource texts) {
         this.measurements = measurements;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
         this.amounts = amounts;
         this.texts = texts;
     }
@@ -45,7 +45,7 @@ class MeasurementCorrections {
     List<FormOption> offered(Indicator indicator) {
         List<FormOption> offered = new ArrayList<>(running(indicator).stream()
                 .sorted(Comparator.comparing(Measurement::on).reversed())
-                .map(it -> new FormOption(it.id().toString(), moments.day(it.on()) + ": " + amounts.of(it.value())))
+                .map(it -> new FormOption(it.id().toString(), dateFormatter.day(it.on()) + ": " + amounts.of(it.value())))
                 .toList());
         if (!offered.isEmpty()) {
             Locale language = LocaleContextHolder.getLocale();

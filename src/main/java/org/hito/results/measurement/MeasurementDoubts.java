@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
-import org.hito.platform.Doubts;
+import org.hito.platform.PlausibilityWarnings;
 import org.hito.results.indicator.Indicator;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -14,11 +14,11 @@ import org.springframework.stereotype.Component;
 class MeasurementDoubts {
 
     private final Measurements measurements;
-    private final Doubts doubts;
+    private final PlausibilityWarnings plausibilityWarnings;
 
-    MeasurementDoubts(Measurements measurements, Doubts doubts) {
+    MeasurementDoubts(Measurements measurements, PlausibilityWarnings plausibilityWarnings) {
         this.measurements = measurements;
-        this.doubts = doubts;
+        this.plausibilityWarnings = plausibilityWarnings;
     }
 
     /** Call it before the measurement is stored. A value that it corrects or replaces is no evidence of what is usual. */
@@ -28,9 +28,9 @@ class MeasurementDoubts {
                 .toList();
         UsualRange usual = UsualRange.of(indicator, others, UsualRange.targets(indicator));
         if (usual.exceedsPercentage(value)) {
-            doubts.raise("PERCENTAGE_ABOVE_100", value, indicator.name());
+            plausibilityWarnings.raise("PERCENTAGE_ABOVE_100", value, indicator.name());
         } else if (usual.excludes(value)) {
-            doubts.raise("UNUSUAL_MEASUREMENT", value, indicator.name(), indicator.unit());
+            plausibilityWarnings.raise("UNUSUAL_MEASUREMENT", value, indicator.name(), indicator.unit());
         }
     }
 }

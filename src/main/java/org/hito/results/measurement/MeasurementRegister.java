@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.hito.form.FieldError;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.register.Registers;
 import org.hito.register.RowCorrections;
 import org.hito.register.StoredRow;
@@ -107,7 +107,7 @@ class MeasurementRegister {
     private void prepare(StoredRow row, ObjectNode columns) {
         List<Measurement> recorded = measurements.history(row.initiative());
         if (recorded.stream().anyMatch(it -> row.id().equals(it.corrects()))) {
-            throw StateMoved.slip("problem.measurement-replaced");
+            throw StateConflict.harmless("problem.measurement-replaced");
         }
         Indicator indicator =
                 indicators.locked(UUID.fromString(columns.path(INDICATOR).asString()));

@@ -16,7 +16,7 @@ import org.hito.form.FieldError;
 import org.hito.form.FormOption;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
 import org.hito.results.indicator.Baseline;
 import org.hito.results.indicator.Indicator;
@@ -51,7 +51,7 @@ public class RecordMeasurement implements FormCommand<Indicator, Measurement> {
     private final MeasurementCorrections corrections;
     private final LateMeasurements late;
     private final AuditLog auditLog;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final CommunityCalendar calendar;
     private final Clock clock;
     private final JsonMapper json;
@@ -64,7 +64,7 @@ public class RecordMeasurement implements FormCommand<Indicator, Measurement> {
             MeasurementCorrections corrections,
             LateMeasurements late,
             AuditLog auditLog,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             CommunityCalendar calendar,
             Clock clock,
             JsonMapper json,
@@ -75,7 +75,7 @@ public class RecordMeasurement implements FormCommand<Indicator, Measurement> {
         this.corrections = corrections;
         this.late = late;
         this.auditLog = auditLog;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.calendar = calendar;
         this.clock = clock;
         this.json = json;
@@ -162,7 +162,7 @@ public class RecordMeasurement implements FormCommand<Indicator, Measurement> {
                 form.day(),
                 form.source().strip(),
                 Objects.requireNonNullElse(form.evidence(), List.of()),
-                currentActor.person(),
+                currentUser.person(),
                 clock.instant(),
                 wrong == null ? null : wrong.id());
         auditLog.record(told(indicator, wrong)

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.initiative.InitiativeEndDates;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.ReadOnce;
+import org.hito.platform.RequestCache;
 import org.hito.results.indicator.Baseline;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.indicator.Indicators;
@@ -75,7 +75,7 @@ public class ReadIndicators {
      * checks who may read them.
      */
     public Map<UUID, List<ReadIndicator>> latest(Collection<UUID> initiatives) {
-        return ReadOnce.read(
+        return RequestCache.read(
                 new Latest(Set.copyOf(initiatives)), () -> readLatest(indicators.ofAll(initiatives), Map.of())
                         .collect(groupingBy(it -> it.indicator().initiative())));
     }
@@ -95,7 +95,7 @@ public class ReadIndicators {
     }
 
     private Decisions.Table currentTable() {
-        return ReadOnce.read(new CurrentTable(), () -> decisions.latest(DECISION));
+        return RequestCache.read(new CurrentTable(), () -> decisions.latest(DECISION));
     }
 
     private record CurrentTable() {}

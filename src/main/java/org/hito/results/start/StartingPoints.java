@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.hito.audit.AuditStream;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 import org.hito.platform.Rows;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.indicator.Indicators;
@@ -93,6 +93,6 @@ public class StartingPoints {
 
     private Stream<Indicator> alike(UUID initiative, NamedIndicator named) {
         return indicators.all(initiative).stream()
-                .filter(it -> PlainName.of(it.name()).equals(PlainName.of(named.name())));
+                .filter(it -> NameNormaliser.of(it.name()).equals(NameNormaliser.of(named.name())));
     }
 }

@@ -3,7 +3,7 @@ package org.hito.spreadsheet.file;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
-import org.hito.platform.UnseenCharacters;
+import org.hito.platform.InvisibleCharacters;
 
 /** Cleans a cell's text of artefacts from copying and from wrong encodings. */
 final class CellCleaner {
@@ -23,7 +23,7 @@ final class CellCleaner {
         if (printableAscii(text)) {
             return text;
         }
-        return SPACE.matcher(UnseenCharacters.clean(text)).replaceAll(" ");
+        return SPACE.matcher(InvisibleCharacters.clean(text)).replaceAll(" ");
     }
 
     /** Turns {@code CaÃ±ada} into {@code Cañada}. */

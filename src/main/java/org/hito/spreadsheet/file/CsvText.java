@@ -17,7 +17,7 @@ import java.util.function.IntUnaryOperator;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.hito.platform.BadInput;
-import org.hito.platform.file.TextLetters;
+import org.hito.platform.file.TextEncoding;
 
 /**
  * A text file with its encoding, which is decided for the whole file. UTF-8 and UTF-16 are evident. Of the encodings of
@@ -51,7 +51,7 @@ final class CsvText {
     }
 
     static CsvText of(byte[] content) throws IOException {
-        CharsetDecoder unicode = TextLetters.decoder(content, content.length);
+        CharsetDecoder unicode = TextEncoding.decoder(content, content.length);
         try (Reader text = new InputStreamReader(new ByteArrayInputStream(content), unicode)) {
             text.transferTo(Writer.nullWriter());
             return new CsvText(content, unicode.charset());
@@ -73,7 +73,7 @@ final class CsvText {
                 return raw;
             }
             byte[] bytes = raw.getBytes(StandardCharsets.ISO_8859_1);
-            return TextLetters.sure(bytes).orElseGet(() -> new String(bytes, old));
+            return TextEncoding.tryDecode(bytes).orElseGet(() -> new String(bytes, old));
         };
     }
 
@@ -97,7 +97,7 @@ final class CsvText {
     }
 
     String head(int bytes) {
-        return TextLetters.withoutMark(new String(content, 0, Math.min(bytes, content.length), charset));
+        return TextEncoding.withoutBom(new String(content, 0, Math.min(bytes, content.length), charset));
     }
 
     /** No text has the character zero. */

@@ -9,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
-import org.hito.platform.file.OfficePackage;
+import org.hito.platform.file.OfficeFileValidator;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 
@@ -29,7 +29,7 @@ final class ExcelPackage {
         Matcher target = TARGET.matcher(relationship.find() ? relationship.group() : "");
         ZipArchiveEntry named = target.find() ? entry(zip, resolve("", target.group(1))) : null;
         return Optional.ofNullable(
-                        WORKBOOK.matcher(head(zip, named)).find() ? named : entry(zip, OfficePackage.WORKBOOK))
+                        WORKBOOK.matcher(head(zip, named)).find() ? named : entry(zip, OfficeFileValidator.WORKBOOK))
                 .map(ZipArchiveEntry::getName);
     }
 

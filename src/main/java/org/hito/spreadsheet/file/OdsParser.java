@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import javax.xml.stream.XMLStreamException;
 import org.apache.commons.compress.archivers.zip.ZipFile;
-import org.hito.platform.file.OfficePackage;
+import org.hito.platform.file.OfficeFileValidator;
 import org.hito.spreadsheet.table.CellError;
 import org.hito.spreadsheet.table.NamedCurrency;
 
@@ -33,7 +33,7 @@ final class OdsParser {
 
     static void parse(ZipFile zip, WorkbookBuilder book) throws IOException, XMLStreamException {
         Set<String> hiddenStyles = new HashSet<>();
-        XmlPart.read(zip, OfficePackage.OPEN_DOCUMENT, book, xml -> {
+        XmlPart.read(zip, OfficeFileValidator.OPEN_DOCUMENT, book, xml -> {
             if (xml.name().equals("style")) {
                 book.countObject();
                 String style = xml.attribute("name");

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,7 +61,7 @@ public final class ParsingMemory {
             } catch (InterruptedException stopping) {
                 Thread.currentThread().interrupt();
             }
-            throw StateMoved.slip("problem.sheet-busy");
+            throw StateConflict.harmless("problem.sheet-busy");
         }
 
         @Override

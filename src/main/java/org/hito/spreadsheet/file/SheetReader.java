@@ -11,7 +11,7 @@ import org.apache.poi.poifs.filesystem.FileMagic;
 import org.attoparser.ParseException;
 import org.hito.platform.BadInput;
 import org.hito.platform.ProblemException;
-import org.hito.platform.file.OfficePackage;
+import org.hito.platform.file.OfficeFileValidator;
 import org.hito.spreadsheet.table.Workbook;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.io.ByteArrayResource;
@@ -28,7 +28,7 @@ public class SheetReader {
 
     private static final long MAX_UNPACKED = 64L << 20;
     private static final Map<String, String> REASONS =
-            Map.of(OfficePackage.MACROS, MACROS, OfficePackage.LOCKED, LOCKED);
+            Map.of(OfficeFileValidator.MACROS, MACROS, OfficeFileValidator.LOCKED, LOCKED);
     private static final Pattern MARKUP = Pattern.compile("\\s*+<([?!]|[a-zA-Z][a-zA-Z0-9]*+[\\s>])");
     private static final Pattern NOT_A_TABLE = Pattern.compile("MIME-Version:|\\s*+\\[?\\s*+\\{\\s*+\"");
     private static final Pattern WORKBOOK_NAME = Pattern.compile("(?i)\\.(xlsx?|ods)$");
@@ -111,11 +111,11 @@ public class SheetReader {
                 .setSeekableByteChannel(new SeekableInMemoryByteChannel(content))
                 .get()) {
             Optional<String> excel = ExcelPackage.workbook(zip);
-            String main = excel.orElse(OfficePackage.OPEN_DOCUMENT);
+            String main = excel.orElse(OfficeFileValidator.OPEN_DOCUMENT);
             if (zip.getEntry(main) == null) {
                 throw book.rejected(zip.getEntry("encrypted-package") == null ? UNSUPPORTED : LOCKED);
             }
-            requireSafe(OfficePackage.wrong(name, new ByteArrayResource(content), main, MAX_UNPACKED), book);
+            requireSafe(OfficeFileValidator.rejectionReason(name, new ByteArrayResource(content), main, MAX_UNPACKED), book);
             if (excel.isPresent()) {
                 XlsxParser.parse(zip, main, book);
             } else {
@@ -124,7 +124,7 @@ public class SheetReader {
         }
     }
 
-    /** @param reason from {@link OfficePackage#wrong} */
+    /** @param reason from {@link OfficeFileValidator#wrong} */
     static void requireSafe(Optional<String> reason, WorkbookBuilder book) {
         if (reason.isPresent()) {
             throw book.rejected(REASONS.getOrDefault(reason.get(), BROKEN));

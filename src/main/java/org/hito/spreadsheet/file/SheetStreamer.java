@@ -17,8 +17,8 @@ import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.apache.poi.poifs.filesystem.FileMagic;
 import org.hito.platform.ProblemException;
 import org.hito.platform.TooLarge;
-import org.hito.platform.file.OfficePackage;
-import org.hito.platform.file.TextLetters;
+import org.hito.platform.file.OfficeFileValidator;
+import org.hito.platform.file.TextEncoding;
 import org.hito.spreadsheet.table.Grid;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.io.Resource;
@@ -69,7 +69,7 @@ public class SheetStreamer {
 
     private static boolean streamText(Resource file, byte[] head, RowCollector rows) throws IOException {
         long size = file.contentLength();
-        Charset detected = TextLetters.decoder(head, size).charset();
+        Charset detected = TextEncoding.decoder(head, size).charset();
         boolean utf16 = !detected.equals(StandardCharsets.UTF_8);
         Charset charset = utf16 ? detected : StandardCharsets.ISO_8859_1;
         String marked = new String(head, charset);
@@ -97,7 +97,7 @@ public class SheetStreamer {
                 if (main == null) {
                     return false;
                 }
-                SheetReader.requireSafe(OfficePackage.wrong(name, file, main, MAX_UNPACKED), book);
+                SheetReader.requireSafe(OfficeFileValidator.rejectionReason(name, file, main, MAX_UNPACKED), book);
                 XlsxParser.parse(
                         zip,
                         main,

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 
@@ -41,12 +41,12 @@ public final class Vocabulary<T> {
     }
 
     public Vocabulary<T> add(T meaning, Collection<String> words) {
-        words.stream().map(PlainName::of).filter(it -> !it.isEmpty()).forEach(it -> meanings.putIfAbsent(it, meaning));
+        words.stream().map(NameNormaliser::of).filter(it -> !it.isEmpty()).forEach(it -> meanings.putIfAbsent(it, meaning));
         return this;
     }
 
     public @Nullable T find(String written) {
-        return meanings.get(PlainName.of(written));
+        return meanings.get(NameNormaliser.of(written));
     }
 
     /** The number of different meanings in a row. */

@@ -7,8 +7,8 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import org.hito.platform.CurrentActor;
-import org.hito.platform.StateMoved;
+import org.hito.platform.CurrentUser;
+import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -19,30 +19,30 @@ public class ImportProgress {
     private static final int BATCH = 1_000;
 
     private final Map<UUID, Task> running = new ConcurrentHashMap<>();
-    private final CurrentActor actor;
+    private final CurrentUser currentUser;
 
-    ImportProgress(CurrentActor actor) {
-        this.actor = actor;
+    ImportProgress(CurrentUser currentUser) {
+        this.currentUser = currentUser;
     }
 
     /** The current user's running import. */
     public Optional<Task> mine() {
-        return Optional.ofNullable(running.get(actor.person()));
+        return Optional.ofNullable(running.get(currentUser.person()));
     }
 
-    /** @throws StateMoved while another import of the user is running, as after a double click */
+    /** @throws StateConflict while another import of the user is running, as after a double click */
     public Task begin(String fileName) {
-        Task task = new Task(actor.person(), fileName);
+        Task task = new Task(currentUser.person(), fileName);
         Task other = running.putIfAbsent(task.person, task);
         if (other != null) {
-            throw StateMoved.slip("problem.import-running");
+            throw StateConflict.harmless("problem.import-running");
         }
         return task;
     }
 
     /** Like {@link #begin}, for work that may run in parallel. Only the first task of a user is shown. */
     public Task track(String fileName) {
-        Task task = new Task(actor.person(), fileName);
+        Task task = new Task(currentUser.person(), fileName);
         running.putIfAbsent(task.person, task);
         return task;
     }

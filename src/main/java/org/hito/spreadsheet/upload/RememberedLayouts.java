@@ -3,8 +3,8 @@ package org.hito.spreadsheet.upload;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.hito.platform.CurrentActor;
-import org.hito.platform.PlainName;
+import org.hito.platform.CurrentUser;
+import org.hito.platform.NameNormaliser;
 import org.hito.platform.Sha256;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.Mapping;
@@ -21,12 +21,12 @@ class RememberedLayouts {
 
     private final JdbcClient jdbc;
     private final JsonMapper json;
-    private final CurrentActor actor;
+    private final CurrentUser currentUser;
 
-    RememberedLayouts(JdbcClient jdbc, JsonMapper json, CurrentActor actor) {
+    RememberedLayouts(JdbcClient jdbc, JsonMapper json, CurrentUser currentUser) {
         this.jdbc = jdbc;
         this.json = json;
-        this.actor = actor;
+        this.currentUser = currentUser;
     }
 
     /** Ignores a layout with a field that the importer no longer offers. */
@@ -34,7 +34,7 @@ class RememberedLayouts {
         return key(mapping)
                 .flatMap(key -> jdbc.sql(
                                 "SELECT answers FROM spreadsheet_layout WHERE person = ? AND importer = ? AND headings = ?")
-                        .params(actor.person(), importer.name(), key)
+                        .params(currentUser.person(), importer.name(), key)
                         .query((row, n) -> json.readValue(row.getString("answers"), Answers.class))
                         .optional())
                 .filter(answers -> answers.columns().orElse(List.of()).stream()
@@ -48,7 +48,7 @@ class RememberedLayouts {
                         INSERT INTO spreadsheet_layout (person, importer, headings, answers) VALUES (?, ?, ?, ?)
                         ON CONFLICT (person, importer, headings) DO UPDATE SET answers = excluded.answers
                         """)
-                .params(actor.person(), importer.name(), key, json.writeValueAsString(layout(mapping)))
+                .params(currentUser.person(), importer.name(), key, json.writeValueAsString(layout(mapping)))
                 .update());
     }
 
@@ -63,6 +63,6 @@ class RememberedLayouts {
             return Optional.empty();
         }
         return Optional.of(Sha256.hex(
-                mapping.sheet().sheet().header().stream().map(PlainName::of).collect(Collectors.joining("\n"))));
+                mapping.sheet().sheet().header().stream().map(NameNormaliser::of).collect(Collectors.joining("\n"))));
     }
 }

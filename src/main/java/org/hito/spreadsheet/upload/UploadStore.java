@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.IntStream;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.NotFound;
 import org.hito.platform.scheduling.OnTheHour;
 import org.hito.spreadsheet.mapping.Answers;
@@ -27,27 +27,27 @@ public class UploadStore {
 
     private final JdbcClient jdbc;
     private final JsonMapper json;
-    private final CurrentActor actor;
+    private final CurrentUser currentUser;
     private final Clock clock;
 
-    UploadStore(JdbcClient jdbc, JsonMapper json, CurrentActor actor, Clock clock) {
+    UploadStore(JdbcClient jdbc, JsonMapper json, CurrentUser currentUser, Clock clock) {
         this.jdbc = jdbc;
         this.json = json;
-        this.actor = actor;
+        this.currentUser = currentUser;
         this.clock = clock;
     }
 
     void add(Importer importer, Upload upload) {
         jdbc.sql(
                         "DELETE FROM spreadsheet_upload WHERE person = ? AND importer = ? AND scope IS NOT DISTINCT FROM CAST(? AS uuid)")
-                .params(actor.person(), importer.name())
+                .params(currentUser.person(), importer.name())
                 .param(upload.scope())
                 .update();
         jdbc.sql(
                         "INSERT INTO spreadsheet_upload (id, person, importer, at, answers, summary, scope) VALUES (?, ?, ?, ?, ?, ?, ?)")
                 .params(
                         upload.id(),
-                        actor.person(),
+                        currentUser.person(),
                         importer.name(),
                         Timestamp.from(clock.instant()),
                         answersJson(upload),
@@ -85,7 +85,7 @@ public class UploadStore {
                             (SELECT sum(octet_length(f.content)) FROM spreadsheet_upload_file f WHERE f.upload = u.id) AS bytes
                         FROM spreadsheet_upload u WHERE id = ? AND person = ? AND importer = ?
                         """)
-                .params(id, actor.person(), importer.name())
+                .params(id, currentUser.person(), importer.name())
                 .query((row, n) -> new Stored(
                         row.getObject("scope", UUID.class),
                         json.readValue(row.getString("answers"), Answers.class),
@@ -113,7 +113,7 @@ public class UploadStore {
     /** The name of the importer that an upload belongs to. */
     public String importer(UUID id) {
         return jdbc.sql("SELECT importer FROM spreadsheet_upload WHERE id = ? AND person = ?")
-                .params(id, actor.person())
+                .params(id, currentUser.person())
                 .query(String.class)
                 .optional()
                 .orElseThrow(UploadStore::notFound);
@@ -123,7 +123,7 @@ public class UploadStore {
     public Optional<MappingSummary> summary(@Nullable UUID id) {
         return jdbc.sql("SELECT summary FROM spreadsheet_upload WHERE id = ? AND person = ? AND summary IS NOT NULL")
                 .param(id)
-                .param(actor.person())
+                .param(currentUser.person())
                 .query((row, n) -> json.readValue(row.getString("summary"), MappingSummary.class))
                 .optional();
     }
@@ -132,7 +132,7 @@ public class UploadStore {
     public boolean delete(@Nullable UUID id) {
         return jdbc.sql("DELETE FROM spreadsheet_upload WHERE id = ? AND person = ?")
                         .param(id)
-                        .param(actor.person())
+                        .param(currentUser.person())
                         .update()
                 > 0;
     }

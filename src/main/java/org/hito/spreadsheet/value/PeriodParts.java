@@ -17,7 +17,7 @@ import org.hito.form.typed.DateRange;
 import org.hito.form.typed.FootnoteMarks;
 import org.hito.form.typed.PeriodKind;
 import org.hito.form.typed.TypedPeriod;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 import org.hito.spreadsheet.table.Cell;
 
 /** Joins a period that is spread over several cells into one cell, which a {@link DateColumn} then reads. */
@@ -74,7 +74,7 @@ public final class PeriodParts {
                     TypedPeriod.wholeYear(GROUPED_YEAR.matcher(cell.text()).replaceFirst("$1$2"));
             if (year.isEmpty() && asYear.isPresent()) {
                 year = asYear;
-            } else if (DAY_HEADINGS.contains(PlainName.of(headings.get(i))) && !DateColumn.isDate(cell)) {
+            } else if (DAY_HEADINGS.contains(NameNormaliser.of(headings.get(i))) && !DateColumn.isDate(cell)) {
                 day = Optional.of(cell.text());
             } else {
                 parts.add(labelled(cell, headings.get(i)));
@@ -100,7 +100,7 @@ public final class PeriodParts {
 
     /** The kind of period, if the heading names exactly one. */
     static Optional<PeriodKind> kindNamedBy(String heading) {
-        List<PeriodKind> kinds = Stream.of(PlainName.of(heading).split(" "))
+        List<PeriodKind> kinds = Stream.of(NameNormaliser.of(heading).split(" "))
                 .flatMap(it -> Stream.ofNullable(KINDS.get(it)))
                 .distinct()
                 .toList();
@@ -109,7 +109,7 @@ public final class PeriodParts {
 
     /** Weeks and fortnights are numbered in too many ways to be dated. */
     static boolean namesWeeks(String heading) {
-        return WEEKS.matcher(PlainName.of(heading)).find()
+        return WEEKS.matcher(NameNormaliser.of(heading)).find()
                 && kindNamedBy(heading).isEmpty();
     }
 

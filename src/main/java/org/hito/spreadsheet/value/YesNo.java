@@ -1,7 +1,7 @@
 package org.hito.spreadsheet.value;
 
 import java.util.Set;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 import org.hito.spreadsheet.table.Cell;
 
 /** Reads yes and no in Spanish and English. Any other word is an error. */
@@ -13,7 +13,7 @@ public final class YesNo {
     private YesNo() {}
 
     public static Reading<Boolean> read(Cell cell) {
-        String plain = PlainName.of(cell.text());
+        String plain = NameNormaliser.of(cell.text());
         String word = plain.isEmpty() ? cell.text() : plain;
         return YES.contains(word) || NO.contains(word)
                 ? Reading.of(YES.contains(word), false)

@@ -18,7 +18,7 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CommunityProfile;
 import org.hito.platform.PdfPrinter;
 import org.hito.platform.PdfSheet;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 import org.hito.platform.web.XlsxSheet;
 import org.hito.statement.export.StatementLayout.Content;
 import org.hito.statement.export.StatementTable.Column;
@@ -61,13 +61,13 @@ public class StatementFiles {
 
     /** A file name without extension. */
     public String name(FunderStatement statement) {
-        return PlainName.of(text.get("statement.of", statement.funder().name())).replace(' ', '-') + "-"
+        return NameNormaliser.of(text.get("statement.of", statement.funder().name())).replace(' ', '-') + "-"
                 + Objects.requireNonNullElse(statement.to(), calendar.today());
     }
 
     /** The name of an issued file. */
     public String name(IssuedStatement statement, StatementFormat format) {
-        return PlainName.of(text.get("statement.title")).replace(' ', '-') + "-" + statement.number() + "."
+        return NameNormaliser.of(text.get("statement.title")).replace(' ', '-') + "-" + statement.number() + "."
                 + format.extension();
     }
 

@@ -9,7 +9,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.hito.platform.web.Amounts;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.hito.statement.export.StatementTable.Cell;
 import org.hito.statement.export.StatementTable.Column;
 import org.hito.statement.export.StatementTable.Link;
@@ -29,12 +29,12 @@ class StatementText {
     private static final Pattern LONG_WORD = Pattern.compile("\\S{20}");
 
     private final MessageSource messages;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
     private final Amounts amounts;
 
-    StatementText(MessageSource messages, Moments moments, Amounts amounts) {
+    StatementText(MessageSource messages, DateFormatter dateFormatter, Amounts amounts) {
         this.messages = messages;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
         this.amounts = amounts;
     }
 
@@ -43,7 +43,7 @@ class StatementText {
     }
 
     String day(LocalDate day) {
-        return moments.day(day);
+        return dateFormatter.day(day);
     }
 
     <T> TableBuilder<T> table(String name, List<T> rows) {

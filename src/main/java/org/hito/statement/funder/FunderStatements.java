@@ -21,7 +21,7 @@ import org.hito.organisation.register.ActorKind;
 import org.hito.platform.BadInput;
 import org.hito.platform.Ids;
 import org.hito.platform.NotFound;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.hito.project.register.Project;
 import org.hito.project.register.Projects;
 import org.hito.statement.funder.FunderStatement.FundedProject;
@@ -42,7 +42,7 @@ public class FunderStatements {
     private final InitiativeOutcomes outcomes;
     private final InitiativeAccess access;
     private final Projects projects;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
     private final StatementSources sources;
     private final StatementDifferences differences;
 
@@ -52,7 +52,7 @@ public class FunderStatements {
             InitiativeOutcomes outcomes,
             InitiativeAccess access,
             Projects projects,
-            Moments moments,
+            DateFormatter dateFormatter,
             StatementSources sources,
             StatementDifferences differences) {
         this.funders = funders;
@@ -60,7 +60,7 @@ public class FunderStatements {
         this.outcomes = outcomes;
         this.access = access;
         this.projects = projects;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
         this.sources = sources;
         this.differences = differences;
     }
@@ -101,7 +101,7 @@ public class FunderStatements {
 
     private void validate(StatementScope scope) {
         if (scope.from() != null && scope.to() != null && scope.from().isAfter(scope.to())) {
-            throw new BadInput("problem.days-backwards", moments.day(scope.from()), moments.day(scope.to()));
+            throw new BadInput("problem.days-backwards", dateFormatter.day(scope.from()), dateFormatter.day(scope.to()));
         }
         if (scope.initiative() != null) {
             access.visible(scope.initiative());

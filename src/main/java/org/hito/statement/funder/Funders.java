@@ -10,7 +10,7 @@ import org.hito.platform.Cursor;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.platform.Rows;
-import org.hito.platform.past.Past;
+import org.hito.platform.past.AsOfReader;
 import org.hito.statement.funder.FunderStatement.Funder;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -25,13 +25,13 @@ public class Funders {
     private final JdbcClient jdbc;
     private final InitiativeAccess access;
     private final Organisations organisations;
-    private final Past past;
+    private final AsOfReader asOfReader;
 
-    Funders(JdbcClient jdbc, InitiativeAccess access, Organisations organisations, Past past) {
+    Funders(JdbcClient jdbc, InitiativeAccess access, Organisations organisations, AsOfReader asOfReader) {
         this.jdbc = jdbc;
         this.access = access;
         this.organisations = organisations;
-        this.past = past;
+        this.asOfReader = asOfReader;
     }
 
     /** The funders of the initiatives that the current user works in or audits, by name. */
@@ -70,7 +70,7 @@ public class Funders {
 
     /** The organisation, or the one that it was merged into. */
     Funder get(UUID id) {
-        Organisation found = past.there(
+        Organisation found = asOfReader.readExisting(
                 "organisation",
                 "id",
                 id,

@@ -15,7 +15,7 @@ import org.hito.finance.statement.StatementNotifications;
 import org.hito.finance.statement.StatementScope;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.statement.export.StatementFiles;
 import org.hito.statement.funder.FunderStatement;
 import org.hito.statement.funder.FunderStatement.Funder;
@@ -79,7 +79,7 @@ public class IssueStatement implements InputCommand<Funder, StatementScope, Issu
         FunderStatement statement = statements.of(funder, scope, number);
         List<UUID> initiatives = statement.coveredInitiatives();
         if (initiatives.isEmpty()) {
-            throw StateMoved.slip("problem.statement-empty");
+            throw StateConflict.harmless("problem.statement-empty");
         }
         issuers.of(initiatives).require();
         IssuedStatement stored = issued.add(

@@ -6,7 +6,7 @@ import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
-import org.hito.platform.ReadOnce;
+import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -31,7 +31,7 @@ public class TaskGroups {
 
     /** Sorted by name. */
     public List<TaskGroup> all() {
-        return ReadOnce.read(new All(), () -> jdbc.sql("SELECT * FROM inbox_group WHERE NOT deleted ORDER BY name, id")
+        return RequestCache.read(new All(), () -> jdbc.sql("SELECT * FROM inbox_group WHERE NOT deleted ORDER BY name, id")
                 .query(Rows.of(TaskGroup.class))
                 .list());
     }

@@ -13,8 +13,8 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
 import org.hito.platform.BadInput;
-import org.hito.platform.CurrentActor;
-import org.hito.platform.StateMoved;
+import org.hito.platform.CurrentUser;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.engine.Processes;
 import org.hito.workflow.logic.ProcessAnswers;
 import org.hito.workflow.task.FormEntries;
@@ -46,7 +46,7 @@ public class CorrectForm {
     private final CorrectionGrounds reason;
     private final ApplicationEventPublisher events;
     private final AuditLog auditLog;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final JsonMapper json;
     private final Clock clock;
     private final Processes processes;
@@ -60,7 +60,7 @@ public class CorrectForm {
             CorrectionGrounds reason,
             ApplicationEventPublisher events,
             AuditLog auditLog,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             JsonMapper json,
             Clock clock,
             Processes processes) {
@@ -72,7 +72,7 @@ public class CorrectForm {
         this.reason = reason;
         this.events = events;
         this.auditLog = auditLog;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.json = json;
         this.clock = clock;
         this.processes = processes;
@@ -121,7 +121,7 @@ public class CorrectForm {
                 .orElse(task.row().processDefinition());
         List<String> deciding = answers.changed(followed, before.form(), before.data(), after);
         if (!deciding.isEmpty()) {
-            throw new StateMoved(
+            throw new StateConflict(
                     "problem.correction-decides-path",
                     handed.schema().field(deciding.get(0)).orElseThrow().label());
         }
@@ -131,7 +131,7 @@ public class CorrectForm {
         if (!facts.isEmpty()) {
             throw new IllegalStateException("A gateway has read what " + before.form() + " answered");
         }
-        UUID person = currentActor.person();
+        UUID person = currentUser.person();
         Instant now = later(before.at());
         entries.correct(before, handed.form(), after, grounds, person, now);
         auditLog.record(AuditEntry.of(

@@ -18,7 +18,7 @@ import org.hito.form.FormField;
 import org.hito.form.FormInvalid;
 import org.hito.form.FormSchema;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.task.FormCommands;
 import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.StaleForm;
@@ -101,7 +101,7 @@ public class CorrectRecord
     @Override
     public Permission permission(AnyRecord record) {
         return records.permission(record)
-                .unless(!record.correctable(), () -> new StateMoved("problem.record-not-correctable"))
+                .unless(!record.correctable(), () -> new StateConflict("problem.record-not-correctable"))
                 .and(record.correctionPermission());
     }
 

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.hito.platform.scheduling.Scheduling;
-import org.hito.platform.web.AllTexts;
+import org.hito.platform.web.SearchableMessageSource;
 import org.hito.workflow.assignment.Assignees;
 import org.hito.workflow.region.AssignmentCheck;
 import org.hito.workflow.region.ModelFault;
@@ -36,14 +36,14 @@ class ActiveRegion implements RegionProblems {
 
     private final Deployments deployments;
     private final DeployedTexts deployedTexts;
-    private final AllTexts texts;
+    private final SearchableMessageSource texts;
     private final ModelChecks checks;
     private final Assignees assignees;
 
     ActiveRegion(
             Deployments deployments,
             DeployedTexts deployedTexts,
-            AllTexts texts,
+            SearchableMessageSource texts,
             ModelChecks checks,
             Assignees assignees) {
         this.deployments = deployments;
@@ -73,7 +73,7 @@ class ActiveRegion implements RegionProblems {
     }
 
     private void load(String deployment) {
-        texts.putFirst(deployedTexts.regional(deployment), Locale.ENGLISH);
+        texts.override(deployedTexts.regional(deployment), Locale.ENGLISH);
         SortedMap<String, byte[]> own = deployments.ownFiles(deployment);
         faults = checks.faults(own).stream().filter(ModelFault::blocksUpload).toList();
         faults.forEach(it -> LOG.warn("Regional model {}", it));

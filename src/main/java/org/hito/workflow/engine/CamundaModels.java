@@ -17,7 +17,7 @@ import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 import org.camunda.bpm.model.bpmn.instance.BaseElement;
 import org.camunda.bpm.model.bpmn.instance.Documentation;
 import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
-import org.hito.platform.ReadOnce;
+import org.hito.platform.RequestCache;
 import org.hito.workflow.region.ConnectedModel;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -98,7 +98,7 @@ class CamundaModels implements Models {
         String process = deployed(latest).getKey();
         List<ProcessDefinition> versions = deployed(latest).getVersion() == 1
                 ? List.of()
-                : ReadOnce.read(new Versions(process), () -> repository
+                : RequestCache.read(new Versions(process), () -> repository
                         .createProcessDefinitionQuery()
                         .processDefinitionKey(process)
                         .orderByProcessDefinitionVersion()
@@ -239,7 +239,7 @@ class CamundaModels implements Models {
     /** A page needs several processes and loads them all at once; a command needs only one. */
     private Optional<ProcessDefinition> latest(String process) {
         return Optional.ofNullable(
-                ReadOnce.isOn()
+                RequestCache.isOn()
                         ? latest().get(process)
                         : repository
                                 .createProcessDefinitionQuery()
@@ -250,7 +250,7 @@ class CamundaModels implements Models {
 
     /** Returns the latest definition of every process, by key. */
     private Map<String, ProcessDefinition> latest() {
-        return ReadOnce.read(
+        return RequestCache.read(
                 new Latest(), () -> repository.createProcessDefinitionQuery().latestVersion().list().stream()
                         .collect(Collectors.toMap(
                                 ProcessDefinition::getKey, it -> it, (one, other) -> one, LinkedHashMap::new)));

@@ -16,8 +16,8 @@ import org.camunda.bpm.engine.TaskService;
 import org.camunda.bpm.engine.exception.NullValueException;
 import org.camunda.bpm.engine.impl.context.Context;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
-import org.hito.platform.CurrentActor;
-import org.hito.platform.StateMoved;
+import org.hito.platform.CurrentUser;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.engine.ModelIncidents.Origin;
 import org.hito.workflow.engine.Processes.ProcessNode;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +36,7 @@ class CamundaProcesses implements Processes {
     private final TaskService tasks;
     private final ProcessTree tree;
     private final ModelIncidents incidents;
-    private final CurrentActor actor;
+    private final CurrentUser currentUser;
     private final JdbcClient jdbc;
     private final ExternalTaskService externalTasks;
     private final RepositoryService repository;
@@ -46,7 +46,7 @@ class CamundaProcesses implements Processes {
             TaskService tasks,
             ProcessTree tree,
             ModelIncidents incidents,
-            CurrentActor actor,
+            CurrentUser currentUser,
             JdbcClient jdbc,
             ExternalTaskService externalTasks,
             RepositoryService repository) {
@@ -54,7 +54,7 @@ class CamundaProcesses implements Processes {
         this.tasks = tasks;
         this.tree = tree;
         this.incidents = incidents;
-        this.actor = actor;
+        this.currentUser = currentUser;
         this.jdbc = jdbc;
         this.externalTasks = externalTasks;
         this.repository = repository;
@@ -101,7 +101,7 @@ class CamundaProcesses implements Processes {
                 .params(businessKeys.toArray(String[]::new), process)
                 .query(String.class)
                 .list();
-        actor.asProcess(() -> {
+        currentUser.asProcess(() -> {
             instances.forEach(it -> runtime.deleteProcessInstance(it, "ended"));
             return true;
         });
@@ -117,7 +117,7 @@ class CamundaProcesses implements Processes {
                             .filter(it -> form.equals(it.getCamundaFormRef()))
                             .findFirst();
             if (task.isPresent()) {
-                return actor.asProcess(() -> {
+                return currentUser.asProcess(() -> {
                     runtime.createProcessInstanceModification(at.instance())
                             .startBeforeActivity(task.get().getId())
                             .cancelActivityInstance(at.activity())
@@ -152,7 +152,7 @@ class CamundaProcesses implements Processes {
                 return true;
             } catch (NullValueException missing) {
                 boolean taskIsGone = String.valueOf(missing.getMessage()).contains(task);
-                throw taskIsGone ? StateMoved.slip("problem.task-done") : missing;
+                throw taskIsGone ? StateConflict.harmless("problem.task-done") : missing;
             }
         });
     }
@@ -173,7 +173,7 @@ class CamundaProcesses implements Processes {
     /** Runs a model, and turns its failure into an incident. */
     private <T> T advance(Origin origin, Supplier<T> call) {
         try {
-            return actor.asProcess(call);
+            return currentUser.asProcess(call);
         } catch (RuntimeException thrown) {
             // A nested call is reported by the outer one, and a job has its own retries and incidents.
             if (Context.getCommandContext() != null || RequestContextHolder.getRequestAttributes() == null) {

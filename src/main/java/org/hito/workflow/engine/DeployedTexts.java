@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.camunda.bpm.engine.RepositoryService;
-import org.hito.platform.web.AllTexts;
+import org.hito.platform.web.SearchableMessageSource;
 import org.hito.workflow.region.RegionModels;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -16,9 +16,9 @@ public class DeployedTexts {
 
     private final Map<String, Map<String, String>> regional = new ConcurrentHashMap<>();
     private final RepositoryService repository;
-    private final AllTexts texts;
+    private final SearchableMessageSource texts;
 
-    DeployedTexts(RepositoryService repository, AllTexts texts) {
+    DeployedTexts(RepositoryService repository, SearchableMessageSource texts) {
         this.repository = repository;
         this.texts = texts;
     }

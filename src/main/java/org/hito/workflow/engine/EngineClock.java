@@ -10,7 +10,7 @@ import org.springframework.stereotype.Component;
 class EngineClock {
 
     EngineClock(MovableClock clock) {
-        clock.follow(moment -> {
+        clock.addListener(moment -> {
             if (moment == null) {
                 ClockUtil.reset();
             } else {

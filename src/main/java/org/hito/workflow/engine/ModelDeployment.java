@@ -19,7 +19,7 @@ import org.hito.audit.AuditEntry;
 import org.hito.form.FormSchema;
 import org.hito.form.UnsupportedFormSchemaException;
 import org.hito.platform.Sha256;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.platform.startup.StartupRefused;
 import org.hito.workflow.region.RegionModels;
 import org.slf4j.Logger;
@@ -94,7 +94,7 @@ public class ModelDeployment implements SmartLifecycle {
             throw outage;
         } catch (ProcessEngineException rejected) {
             LOG.warn("The engine rejected a release", rejected);
-            throw new StateMoved("problem.model-release-engine", String.valueOf(rejected.getMessage()));
+            throw new StateConflict("problem.model-release-engine", String.valueOf(rejected.getMessage()));
         }
         events.publishEvent(new ModelsDeployed());
     }

@@ -10,13 +10,13 @@ import java.util.stream.Stream;
 import org.camunda.bpm.engine.OptimisticLockingException;
 import org.camunda.bpm.engine.SuspendedEntityInteractionException;
 import org.hito.platform.ProblemException;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.util.StringUtils;
 
 /** A process could not continue because of its model. The user's action was rolled back. */
-public final class ModelFailure extends StateMoved {
+public final class ModelFailure extends StateConflict {
 
     private static final int MAX_DETAIL = 300;
     private static final String FOREIGN_KEY_VIOLATION = "23503";

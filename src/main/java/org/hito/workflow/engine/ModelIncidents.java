@@ -10,9 +10,9 @@ import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
-import org.hito.platform.Actor;
+import org.hito.platform.ActingUser;
 import org.hito.platform.AfterRequest;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Rows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -101,14 +101,14 @@ public class ModelIncidents {
     private final JdbcClient jdbc;
     private final AuditLog auditLog;
     private final TransactionTemplate transaction;
-    private final CurrentActor actor;
+    private final CurrentUser currentUser;
     private final Clock clock;
 
-    ModelIncidents(JdbcClient jdbc, AuditLog auditLog, TransactionTemplate transaction, CurrentActor actor, Clock clock) {
+    ModelIncidents(JdbcClient jdbc, AuditLog auditLog, TransactionTemplate transaction, CurrentUser currentUser, Clock clock) {
         this.jdbc = jdbc;
         this.auditLog = auditLog;
         this.transaction = transaction;
-        this.actor = actor;
+        this.currentUser = currentUser;
         this.clock = clock;
     }
 
@@ -140,7 +140,7 @@ public class ModelIncidents {
                        CAST(:since AS timestamptz)
                 FROM inbox_task t WHERE t.id = :task AND t.state = 'OPEN'
                 """;
-        actor.as(Actor.PROCESS, () -> transaction.execute(status -> store(query, Map.of("task", task), failure)));
+        currentUser.as(ActingUser.PROCESS, () -> transaction.execute(status -> store(query, Map.of("task", task), failure)));
     }
 
     /** Stores the incident after the request's transaction has been rolled back. Further attempts at the same step add none. */
@@ -154,8 +154,8 @@ public class ModelIncidents {
                 FROM (%s) i (source, element, definition, wait_state)
                 """
                         .formatted(MODELS_OF_TREE, origin.query());
-        AfterRequest.then(() -> actor.as(
-                Actor.PROCESS, () -> transaction.execute(status -> store(query, origin.parameters(), failure))));
+        AfterRequest.then(() -> currentUser.as(
+                ActingUser.PROCESS, () -> transaction.execute(status -> store(query, origin.parameters(), failure))));
     }
 
     /** Returns whether the incident is new. */

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.flywaydb.core.api.migration.Context;
-import org.hito.platform.startup.OwnZone;
+import org.hito.platform.startup.UtcZoneInitializer;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.stereotype.Component;
@@ -33,7 +33,7 @@ public class MomentsInUtc extends EngineMigration {
 
     @Autowired
     MomentsInUtc(@Value("${hito.zone:America/Bogota}") ZoneId community) {
-        this(List.of(OwnZone.ofMachine(), community));
+        this(List.of(UtcZoneInitializer.ofMachine(), community));
     }
 
     /** For tables that have no rows yet. */

@@ -31,7 +31,7 @@ public interface Processes {
      */
     boolean returnToTask(String form, String calledProcess, String businessKey);
 
-    /** Completes a user task; {@link org.hito.platform.StateMoved} if it is gone. */
+    /** Completes a user task; {@link org.hito.platform.StateConflict} if it is gone. */
     void completeTask(String task, Map<String, Object> facts);
 
     /** Completes an external task, or leaves it through the boundary event that catches the error code. */

@@ -5,7 +5,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.camunda.bpm.engine.ExternalTaskService;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.engine.ModelIncidents;
 import org.hito.workflow.engine.Models;
 import org.hito.workflow.engine.Processes;
@@ -105,7 +105,7 @@ public class BlockedSteps {
         }
         if (step instanceof BlockedStep.Task task) {
             if (tasks.lacksForm(task.row())) {
-                throw new StateMoved("problem.incident.form-still-missing");
+                throw new StateConflict("problem.incident.form-still-missing");
             }
             tasks.retry(task.row());
         }
@@ -116,7 +116,7 @@ public class BlockedSteps {
         rules.reassign(step).require();
         TaskRow task = ((BlockedStep.Task) step).row();
         if (!tasks.mayHold(task, person)) {
-            throw new StateMoved("problem.incident.own-request");
+            throw new StateConflict("problem.incident.own-request");
         }
         tasks.reassign(task, person);
         if (!tasks.lacksForm(task)) {

@@ -10,7 +10,7 @@ import org.camunda.bpm.model.bpmn.Bpmn;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.hito.form.FormField;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.engine.ConditionInputs;
 import org.hito.workflow.engine.DeployedForms;
 import org.hito.workflow.engine.ShippedModels;
@@ -47,10 +47,10 @@ public class RepairRules {
         return Permission.granted()
                 .unless(
                         conditions.readsAny(step.definition(), results(step)),
-                        () -> new StateMoved("problem.incident.answer-needed"))
+                        () -> new StateConflict("problem.incident.answer-needed"))
                 .unless(
                         step instanceof BlockedStep.Task task && task.row().held(),
-                        () -> new StateMoved("problem.initiative-is.ON_HOLD"));
+                        () -> new StateConflict("problem.initiative-is.ON_HOLD"));
     }
 
     /** A step that the chamber has added, or a questionnaire of a phase. */
@@ -94,7 +94,7 @@ public class RepairRules {
                 .collect(Collectors.toSet());
     }
 
-    private static StateMoved retryOnly() {
-        return new StateMoved("problem.incident.retry-only");
+    private static StateConflict retryOnly() {
+        return new StateConflict("problem.incident.retry-only");
     }
 }

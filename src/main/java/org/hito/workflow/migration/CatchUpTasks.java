@@ -15,9 +15,9 @@ import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.InclusiveGateway;
 import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Rows;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.engine.Models;
 import org.hito.workflow.engine.ProcessTree;
 import org.hito.workflow.task.TaskRow;
@@ -43,7 +43,7 @@ class CatchUpTasks {
     private final InstanceState state;
     private final ProcessTree tree;
     private final Models models;
-    private final CurrentActor actor;
+    private final CurrentUser currentUser;
     private final JdbcClient jdbc;
 
     CatchUpTasks(
@@ -51,13 +51,13 @@ class CatchUpTasks {
             InstanceState state,
             ProcessTree tree,
             Models models,
-            CurrentActor actor,
+            CurrentUser currentUser,
             JdbcClient jdbc) {
         this.runtime = runtime;
         this.state = state;
         this.tree = tree;
         this.models = models;
-        this.actor = actor;
+        this.currentUser = currentUser;
         this.jdbc = jdbc;
     }
 
@@ -153,7 +153,7 @@ class CatchUpTasks {
         List<String> busy = new ArrayList<>(tree.instance(instance).activeElements());
         busy.remove(task);
         CatchUpPlan plan = new CatchUpPlan(graph, state.facts(instance, definition), pending(instance, graph));
-        actor.asProcess(() -> {
+        currentUser.asProcess(() -> {
             List<FlowNode> next = plan.after(graph.find(element).orElseThrow(), graph.nodes(busy));
             open(instance, plan, next, elements(instance).size() > 1);
             return true;
@@ -168,7 +168,7 @@ class CatchUpTasks {
             return;
         }
         awaitedBy(task, inTreeOf(task.processInstance())).ifPresent(names -> {
-            throw StateMoved.slip("problem.migration.catch-up-first", names);
+            throw StateConflict.harmless("problem.migration.catch-up-first", names);
         });
     }
 

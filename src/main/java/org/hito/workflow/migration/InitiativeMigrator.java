@@ -9,7 +9,7 @@ import org.camunda.bpm.engine.ProcessEnginePersistenceException;
 import org.hito.initiative.InitiativeLocks;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Initiatives;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.workflow.engine.Models;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,7 +32,7 @@ public class InitiativeMigrator {
     private final InitiativeLocks locks;
     private final Models models;
     private final MessageSource messages;
-    private final CurrentActor actor;
+    private final CurrentUser currentUser;
 
     InitiativeMigrator(
             RunningInstances instances,
@@ -42,7 +42,7 @@ public class InitiativeMigrator {
             InitiativeLocks locks,
             Models models,
             MessageSource messages,
-            CurrentActor actor) {
+            CurrentUser currentUser) {
         this.instances = instances;
         this.migrator = migrator;
         this.tasks = tasks;
@@ -50,7 +50,7 @@ public class InitiativeMigrator {
         this.locks = locks;
         this.models = models;
         this.messages = messages;
-        this.actor = actor;
+        this.currentUser = currentUser;
     }
 
     /**
@@ -66,7 +66,7 @@ public class InitiativeMigrator {
         }
         ChangeList changes = new ChangeList(messages);
         boolean onHold = initiatives.get(initiative).status() == InitiativeStatus.ON_HOLD;
-        return actor.asProcess(() -> {
+        return currentUser.asProcess(() -> {
             Map<String, TaskChanges.OpenTask> before = tasks.snapshot(initiative);
             outdated.forEach(it -> migrate(it, new InstanceMigrator.Request(skipped, grounds, onHold, changes)));
             tasks.compare(before, tasks.snapshot(initiative), changes);

@@ -1,9 +1,9 @@
 package org.hito.workflow.migration;
 
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 
 /** The initiative cannot be migrated from its current position. */
-public class MigrationBlocked extends StateMoved {
+public class MigrationBlocked extends StateConflict {
 
     private final String element;
 

@@ -12,8 +12,8 @@ import org.camunda.bpm.model.bpmn.instance.ExclusiveGateway;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.Task;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
-import org.hito.platform.CurrentActor;
-import org.hito.platform.StateMoved;
+import org.hito.platform.CurrentUser;
+import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -34,19 +34,19 @@ public class StepSkips {
     private final RepositoryService repository;
     private final StepWaivers waivers;
     private final MessageSource texts;
-    private final CurrentActor actor;
+    private final CurrentUser currentUser;
 
     StepSkips(
             RuntimeService runtime,
             RepositoryService repository,
             StepWaivers waivers,
             MessageSource texts,
-            CurrentActor actor) {
+            CurrentUser currentUser) {
         this.runtime = runtime;
         this.repository = repository;
         this.waivers = waivers;
         this.texts = texts;
-        this.actor = actor;
+        this.currentUser = currentUser;
     }
 
     /**
@@ -64,13 +64,13 @@ public class StepSkips {
     @Transactional(propagation = Propagation.MANDATORY)
     public void skip(UUID initiative, String process, Set<String> elements, String last, String grounds) {
         Position position = position(process, initiative.toString(), elements)
-                .orElseThrow(() -> StateMoved.slip("problem.task-done"));
+                .orElseThrow(() -> StateConflict.harmless("problem.task-done"));
         int index = position.steps().stream().map(FlowNode::getId).toList().indexOf(last);
         if (index < 0) {
-            throw StateMoved.slip("problem.task-done");
+            throw StateConflict.harmless("problem.task-done");
         }
         position.steps().subList(0, index + 1).forEach(it -> waivers.add(initiative, it, grounds));
-        actor.asProcess(() -> {
+        currentUser.asProcess(() -> {
             runtime.createProcessInstanceModification(position.instance())
                     .startBeforeActivity(position.targets().get(index).getId())
                     .cancelAllForActivity(position.steps().get(0).getId())

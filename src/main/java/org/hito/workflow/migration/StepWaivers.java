@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.UUID;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.hito.audit.AuditLog;
-import org.hito.platform.ReadOnce;
+import org.hito.platform.RequestCache;
 import org.hito.platform.Rows;
 import org.hito.workflow.task.WaivedSteps;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -30,7 +30,7 @@ public class StepWaivers implements WaivedSteps {
 
     /** Oldest first. */
     public List<StepWaiver> of(UUID initiative) {
-        return ReadOnce.read(new OfInitiative(initiative), () -> jdbc.sql(
+        return RequestCache.read(new OfInitiative(initiative), () -> jdbc.sql(
                         "SELECT * FROM inbox_waiver WHERE initiative = ? ORDER BY at, element, id")
                 .param(initiative)
                 .query(Rows.of(StepWaiver.class))

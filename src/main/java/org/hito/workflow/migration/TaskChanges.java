@@ -11,7 +11,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.form.FormDataValidator;
 import org.hito.form.FormSchema;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.hito.workflow.engine.DeployedForms;
 import org.hito.workflow.migration.MigrationChange.Kind;
 import org.hito.workflow.task.InboxTasks;
@@ -40,7 +40,7 @@ class TaskChanges {
     private final TaskNames names;
     private final WhatFollows.Doers holders;
     private final DeployedForms forms;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
     private final JdbcClient jdbc;
     private final JsonMapper json;
     private final RunningInstances instances;
@@ -52,7 +52,7 @@ class TaskChanges {
             TaskNames names,
             WhatFollows.Doers holders,
             DeployedForms forms,
-            Moments moments,
+            DateFormatter dateFormatter,
             JdbcClient jdbc,
             JsonMapper json,
             RunningInstances instances) {
@@ -62,7 +62,7 @@ class TaskChanges {
         this.names = names;
         this.holders = holders;
         this.forms = forms;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
         this.jdbc = jdbc;
         this.json = json;
         this.instances = instances;
@@ -189,6 +189,6 @@ class TaskChanges {
 
     private String due(OpenTask task, ChangeList changes) {
         Instant due = task.row.due();
-        return due == null ? changes.text("no-date") : moments.day(due);
+        return due == null ? changes.text("no-date") : dateFormatter.day(due);
     }
 }

@@ -8,8 +8,8 @@ import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.AuditLog;
 import org.hito.audit.AuditEntry;
-import org.hito.platform.CurrentActor;
-import org.hito.platform.StateMoved;
+import org.hito.platform.CurrentUser;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.engine.Processes;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
@@ -29,7 +29,7 @@ public class CompleteTask {
     private final TaskForms forms;
     private final Processes processes;
     private final AuditLog auditLog;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final Clock clock;
     private final ApplicationEventPublisher events;
 
@@ -39,7 +39,7 @@ public class CompleteTask {
             TaskForms forms,
             Processes processes,
             AuditLog auditLog,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             Clock clock,
             ApplicationEventPublisher events) {
         this.myTasks = myTasks;
@@ -47,14 +47,14 @@ public class CompleteTask {
         this.forms = forms;
         this.processes = processes;
         this.auditLog = auditLog;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.clock = clock;
         this.events = events;
     }
 
     @Transactional
     public void execute(String taskId, @Nullable ObjectNode data) {
-        UUID person = currentActor.person();
+        UUID person = currentUser.person();
         TaskInHand task = myTasks.inHand(taskId);
         TaskRow row = task.row();
         mustBeOpenFor(person, row);
@@ -66,7 +66,7 @@ public class CompleteTask {
         Instant now = clock.instant().truncatedTo(ChronoUnit.MICROS);
         boolean first = table.done(taskId, person, now, UUID.randomUUID(), handed.form(), kept);
         if (!first) {
-            throw StateMoved.slip("problem.task-done");
+            throw StateConflict.harmless("problem.task-done");
         }
         auditLog.record(entry(row, handed, accepted, now));
         events.publishEvent(new TaskSubmitted(row));
@@ -92,13 +92,13 @@ public class CompleteTask {
 
     private void mustBeOpenFor(UUID person, TaskRow row) {
         if (row.state() != TaskRow.State.OPEN) {
-            throw StateMoved.slip("problem.task-done");
+            throw StateConflict.harmless("problem.task-done");
         }
         if (row.held()) {
-            throw new StateMoved("problem.initiative-is.ON_HOLD");
+            throw new StateConflict("problem.initiative-is.ON_HOLD");
         }
         if (row.assignee() != null && !row.assignee().equals(person)) {
-            throw new StateMoved("problem.task-taken");
+            throw new StateConflict("problem.task-taken");
         }
     }
 }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.platform.ReadOnce;
+import org.hito.platform.RequestCache;
 import org.hito.workflow.engine.DeployedForms.DeployedForm;
 import org.hito.workflow.prefill.GivenAnswers;
 import org.springframework.jdbc.core.RowMapper;
@@ -41,7 +41,7 @@ public class FormEntries implements GivenAnswers {
 
     /** The newest entry of a form in an initiative. */
     public Optional<FormEntry> newest(UUID initiative, String form) {
-        return ReadOnce.read(new NewestOf(initiative, form), () -> jdbc.sql(
+        return RequestCache.read(new NewestOf(initiative, form), () -> jdbc.sql(
                         "SELECT * FROM inbox_entry WHERE initiative = ? AND form = ? ORDER BY at DESC, id LIMIT 1")
                 .params(initiative, form)
                 .query(row())
@@ -57,7 +57,7 @@ public class FormEntries implements GivenAnswers {
 
     /** Returns all entries with this business key, oldest first. */
     public List<FormEntry> about(String businessKey) {
-        return ReadOnce.read(new About(businessKey), () -> jdbc.sql(
+        return RequestCache.read(new About(businessKey), () -> jdbc.sql(
                         "SELECT * FROM inbox_entry WHERE business_key = ? ORDER BY at, id")
                 .param(businessKey)
                 .query(row())

@@ -13,7 +13,7 @@ import org.hito.form.FieldError;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
@@ -91,11 +91,11 @@ public class HandOverTask {
         TaskRow row = task.row();
         UUID self = people.current().id();
         Permission.granted()
-                .unless(row.state() != TaskRow.State.OPEN, () -> StateMoved.slip("problem.task-done"))
-                .unless(row.held(), () -> new StateMoved("problem.initiative-is.ON_HOLD"))
+                .unless(row.state() != TaskRow.State.OPEN, () -> StateConflict.harmless("problem.task-done"))
+                .unless(row.held(), () -> new StateConflict("problem.initiative-is.ON_HOLD"))
                 .unless(
                         row.assignee() != null && !self.equals(row.assignee()),
-                        () -> new StateMoved("problem.task-taken"))
+                        () -> new StateConflict("problem.task-taken"))
                 .require();
         // A vote or an opinion is personal.
         if (row.seat() != null || Audience.inPerson(task.audience())) {

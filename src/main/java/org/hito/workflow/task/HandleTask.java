@@ -7,8 +7,8 @@ import java.util.UUID;
 import org.hito.audit.AuditLog;
 import org.hito.command.EntityTags;
 import org.hito.command.Target;
-import org.hito.platform.CurrentActor;
-import org.hito.platform.StateMoved;
+import org.hito.platform.CurrentUser;
+import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -23,7 +23,7 @@ public class HandleTask {
     private final TaskForms forms;
     private final FormSubmission submission;
     private final AuditLog auditLog;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final Clock clock;
     private final EntityTags tags;
 
@@ -33,7 +33,7 @@ public class HandleTask {
             TaskForms forms,
             FormSubmission submission,
             AuditLog auditLog,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             Clock clock,
             EntityTags tags) {
         this.myTasks = myTasks;
@@ -41,7 +41,7 @@ public class HandleTask {
         this.forms = forms;
         this.submission = submission;
         this.auditLog = auditLog;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.clock = clock;
         this.tags = tags;
     }
@@ -73,8 +73,8 @@ public class HandleTask {
     @Transactional
     public void claim(String id) {
         TaskRow row = open(id);
-        if (!table.assign(id, currentActor.person())) {
-            throw new StateMoved("problem.task-taken");
+        if (!table.assign(id, currentUser.person())) {
+            throw new StateConflict("problem.task-taken");
         }
         auditLog.record(TaskRecords.entry(row, "task.claimed"));
     }
@@ -82,8 +82,8 @@ public class HandleTask {
     @Transactional
     public void giveBack(String id) {
         TaskRow row = open(id);
-        if (!table.release(id, currentActor.person())) {
-            throw StateMoved.slip("problem.task-not-yours");
+        if (!table.release(id, currentUser.person())) {
+            throw StateConflict.harmless("problem.task-not-yours");
         }
         auditLog.record(TaskRecords.entry(row, "task.given-back"));
     }
@@ -93,7 +93,7 @@ public class HandleTask {
     public void draft(String id, @Nullable ObjectNode data) {
         TaskInHand task = inMyHand(id);
         if (forms.secret(task.row())) {
-            throw new StateMoved("problem.secret-draft");
+            throw new StateConflict("problem.secret-draft");
         }
         TaskForms.Handed handed = forms.hand(task);
         tags.replace(
@@ -118,15 +118,15 @@ public class HandleTask {
     }
 
     private void keep(String id, ObjectNode data) {
-        table.draft(id, currentActor.person(), clock.instant(), data.toString());
+        table.draft(id, currentUser.person(), clock.instant(), data.toString());
     }
 
     private TaskInHand inMyHand(String id) {
         TaskInHand task = myTasks.inHand(id);
         mustBeOpen(task.row());
-        UUID person = currentActor.person();
+        UUID person = currentUser.person();
         if (task.row().assignee() != null && !task.row().assignee().equals(person)) {
-            throw new StateMoved("problem.task-taken");
+            throw new StateConflict("problem.task-taken");
         }
         return task;
     }
@@ -139,7 +139,7 @@ public class HandleTask {
 
     private static void mustBeOpen(TaskRow row) {
         if (row.state() != TaskRow.State.OPEN) {
-            throw StateMoved.slip("problem.task-done");
+            throw StateConflict.harmless("problem.task-done");
         }
     }
 }

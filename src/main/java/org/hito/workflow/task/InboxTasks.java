@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.identity.PeopleRegister;
-import org.hito.platform.CurrentActor;
-import org.hito.platform.ReadOnce;
+import org.hito.platform.CurrentUser;
+import org.hito.platform.RequestCache;
 import org.hito.workflow.engine.Processes;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.event.EventListener;
@@ -33,7 +33,7 @@ public class InboxTasks {
     private final Audience audience;
     private final Processes processes;
     private final ApplicationEventPublisher events;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final Clock clock;
 
     InboxTasks(
@@ -41,20 +41,20 @@ public class InboxTasks {
             Audience audience,
             Processes processes,
             ApplicationEventPublisher events,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             Clock clock) {
         this.table = table;
         this.audience = audience;
         this.processes = processes;
         this.events = events;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.clock = clock;
     }
 
     /** Completes a seat's open task after its action was done elsewhere, such as a directly cast ballot or a recusal. */
     public void completeForSeat(String businessKey, UUID seat) {
         for (TaskRow row : table.openOf(businessKey, seat)) {
-            table.doneElsewhere(row.id(), currentActor.get().person(), clock.instant());
+            table.doneElsewhere(row.id(), currentUser.get().person(), clock.instant());
             processes.completeTask(row.id(), Map.of());
         }
     }
@@ -72,7 +72,7 @@ public class InboxTasks {
                 .filter(row -> row.element().equals(element))
                 .toList();
         for (TaskRow row : open) {
-            table.doneElsewhere(row.id(), currentActor.get().person(), clock.instant());
+            table.doneElsewhere(row.id(), currentUser.get().person(), clock.instant());
             processes.completeTask(row.id(), facts);
         }
         return !open.isEmpty();
@@ -161,7 +161,7 @@ public class InboxTasks {
     /** Returns the open tasks of several initiatives, by due date. */
     @Transactional(propagation = Propagation.SUPPORTS)
     public List<TaskRow> openIn(Collection<UUID> initiatives) {
-        return ReadOnce.read(new OpenIn(Set.copyOf(initiatives)), () -> table.openIn(initiatives));
+        return RequestCache.read(new OpenIn(Set.copyOf(initiatives)), () -> table.openIn(initiatives));
     }
 
     private record OpenIn(Set<UUID> initiatives) {}

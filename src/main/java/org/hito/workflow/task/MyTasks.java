@@ -13,11 +13,11 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.hito.identity.People;
 import org.hito.platform.BadInput;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Cursor;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
-import org.hito.platform.ReadOnce;
+import org.hito.platform.RequestCache;
 import org.hito.workflow.task.TaskThings.Thing;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -80,7 +80,7 @@ public class MyTasks {
 
     private final TaskTable table;
     private final Audience audience;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final TaskThings things;
     private final People people;
     private final TaskNames taskNames;
@@ -88,20 +88,20 @@ public class MyTasks {
     MyTasks(
             TaskTable table,
             Audience audience,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             TaskThings things,
             People people,
             TaskNames taskNames) {
         this.table = table;
         this.audience = audience;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.things = things;
         this.people = people;
         this.taskNames = taskNames;
     }
 
     public PageOf<TaskView> page(@Nullable UUID initiative, Scope scope, @Nullable String after, int limit) {
-        UUID person = currentActor.person();
+        UUID person = currentUser.person();
         Cursor cursor = Cursor.parse(after, 2);
         List<TaskRow> rows = table.page(
                 audience.of(person),
@@ -123,7 +123,7 @@ public class MyTasks {
      * @param most the maximum per day
      */
     public List<TaskView> ofDays(List<Instant> days, Set<String> without, int most) {
-        UUID person = currentActor.person();
+        UUID person = currentUser.person();
         TreeSet<Instant> begins = new TreeSet<>(days);
         Map<Instant, List<TaskRow>> byDay = table.ofDays(audience.of(person), days, without, most).stream()
                 .collect(Collectors.groupingBy(
@@ -148,7 +148,7 @@ public class MyTasks {
     public List<TaskView> named(Predicate<String> test) {
         List<TaskRow> rows =
                 dueFirst().stream().filter(it -> test.test(taskNames.of(it))).toList();
-        return rows.isEmpty() ? List.of() : views(rows, currentActor.person());
+        return rows.isEmpty() ? List.of() : views(rows, currentUser.person());
     }
 
     /** The names that {@link #named} tests. */
@@ -157,8 +157,8 @@ public class MyTasks {
     }
 
     private List<TaskRow> dueFirst() {
-        UUID person = currentActor.person();
-        return ReadOnce.read(
+        UUID person = currentUser.person();
+        return RequestCache.read(
                 new DueFirst(person), () -> table.page(audience.of(person), Scope.BOTH, null, null, null, SEARCHED));
     }
 
@@ -183,23 +183,23 @@ public class MyTasks {
 
     /** Whether the acting person may complete tasks in this initiative now: holders of tasks may upload to it. */
     public boolean holdsTaskIn(UUID initiative) {
-        UUID person = currentActor.person();
+        UUID person = currentUser.person();
         return !table.page(audience.of(person), Scope.BOTH, initiative, null, null, 1)
                 .isEmpty();
     }
 
     /** Returns those of the tasks that the current user could do today if they were still open. */
     public Set<String> doable(Collection<String> ids) {
-        return ids.isEmpty() ? Set.of() : table.forAny(ids, audience.of(currentActor.person()));
+        return ids.isEmpty() ? Set.of() : table.forAny(ids, audience.of(currentUser.person()));
     }
 
     /** Returns the projects that have or had a task of this process addressed to the current user by name, not by role. */
     public Set<UUID> projectsInPerson(String process) {
-        return table.projects(process, Audience.key(Audience.OWNER, currentActor.person()));
+        return table.projects(process, Audience.key(Audience.OWNER, currentUser.person()));
     }
 
     TaskInHand inHand(String id) {
-        UUID person = currentActor.person();
+        UUID person = currentUser.person();
         TaskInHand task = table.find(id).orElseThrow(() -> new NotFound("problem.task-not-found"));
         boolean mine =
                 person.equals(task.row().assignee()) || person.equals(task.row().doneBy());

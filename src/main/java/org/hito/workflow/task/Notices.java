@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.initiative.InitiativeAnnulled;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.NotFound;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.event.EventListener;
@@ -80,14 +80,14 @@ public class Notices {
     private final JdbcClient jdbc;
     private final JsonMapper json;
     private final Audience audience;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final Clock clock;
 
-    Notices(JdbcClient jdbc, JsonMapper json, Audience audience, CurrentActor currentActor, Clock clock) {
+    Notices(JdbcClient jdbc, JsonMapper json, Audience audience, CurrentUser currentUser, Clock clock) {
         this.jdbc = jdbc;
         this.json = json;
         this.audience = audience;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.clock = clock;
     }
 
@@ -212,7 +212,7 @@ public class Notices {
      * is on hold.
      */
     public List<Notice> mine(int limit) {
-        Audience.Answers answers = audience.of(currentActor.person());
+        Audience.Answers answers = audience.of(currentUser.person());
         return answers.bind(jdbc.sql("SELECT n.* FROM inbox_notice n WHERE n.id IN (" + OF_KEYS
                         + (answers.inMany() ? " UNION ALL " + OF_ROLES : "")
                         + ") ORDER BY n.at DESC, n.id LIMIT :limit"))
@@ -230,7 +230,7 @@ public class Notices {
     }
 
     void dismiss(UUID notice) {
-        Audience.Answers answers = audience.of(currentActor.person());
+        Audience.Answers answers = audience.of(currentUser.person());
         int dismissed = answers.bind(jdbc.sql(
                         """
                         INSERT INTO inbox_notice_dismissed (notice, person)

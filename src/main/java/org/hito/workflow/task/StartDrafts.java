@@ -12,7 +12,7 @@ import org.hito.command.EntityTags;
 import org.hito.command.FormVersion;
 import org.hito.command.Target;
 import org.hito.form.FormDataValidator;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -32,7 +32,7 @@ public class StartDrafts {
     private final FormSubmission submission;
     private final JdbcClient jdbc;
     private final JsonMapper json;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final Clock clock;
     private final EntityTags tags;
 
@@ -41,14 +41,14 @@ public class StartDrafts {
             FormSubmission submission,
             JdbcClient jdbc,
             JsonMapper json,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             Clock clock,
             EntityTags tags) {
         this.forms = forms;
         this.submission = submission;
         this.jdbc = jdbc;
         this.json = json;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.clock = clock;
         this.tags = tags;
     }
@@ -62,7 +62,7 @@ public class StartDrafts {
         return jdbc.sql(
                         "SELECT data, saved_at, version FROM inbox_start_draft WHERE person = ? AND form = ? AND topic = ?")
                 .params(
-                        currentActor.person(),
+                        currentUser.person(),
                         handed.schema().id(),
                         handed.topic().toString())
                 .query((row, n) -> new Draft(
@@ -83,7 +83,7 @@ public class StartDrafts {
     @Transactional
     public void keepChecked(TaskForms.Handed handed, @Nullable ObjectNode data) {
         tags.replace(
-                Target.of(currentActor.person()),
+                Target.of(currentUser.person()),
                 () -> find(handed).map(Draft::data).orElse(null),
                 () -> {
                     ObjectNode accepted =
@@ -109,7 +109,7 @@ public class StartDrafts {
                         SET data = excluded.data, saved_at = excluded.saved_at, version = excluded.version
                         """)
                 .params(
-                        currentActor.person(),
+                        currentUser.person(),
                         handed.schema().id(),
                         handed.topic().toString(),
                         typed.toString(),
@@ -122,7 +122,7 @@ public class StartDrafts {
     public void drop(TaskForms.Handed handed) {
         jdbc.sql("DELETE FROM inbox_start_draft WHERE person = ? AND form = ? AND topic = ?")
                 .params(
-                        currentActor.person(),
+                        currentUser.person(),
                         handed.schema().id(),
                         handed.topic().toString())
                 .update();

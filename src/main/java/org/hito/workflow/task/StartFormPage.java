@@ -18,7 +18,7 @@ import org.hito.form.HtmlFormDecoder;
 import org.hito.form.FormDataValidator;
 import org.hito.form.FormInvalid;
 import org.hito.platform.AfterRequest;
-import org.hito.platform.Doubts;
+import org.hito.platform.PlausibilityWarnings;
 import org.hito.platform.ProblemException;
 import org.hito.platform.idempotency.Idempotency;
 import org.hito.workflow.task.TaskForms.Handed;
@@ -245,7 +245,7 @@ public class StartFormPage {
                 throw refused;
             }
             if (refused.status() == HttpStatus.CONFLICT) {
-                AfterRequest.told(refused);
+                AfterRequest.rememberRejection(refused);
             }
             answer(request, refused.status());
             keep(handed, typed);
@@ -301,7 +301,7 @@ public class StartFormPage {
 
     /** Returns the plausibility warnings that the command raised. */
     private static Stream<Around.Warning> doubts() {
-        return Doubts.raised().stream().map(it -> new Around.Warning(it.text(), null, null));
+        return PlausibilityWarnings.raised().stream().map(it -> new Around.Warning(it.text(), null, null));
     }
 
     /** The user now sees the other change, so the form and its draft move to the current version. */

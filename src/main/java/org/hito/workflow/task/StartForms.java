@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.audit.AuditLog;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.workflow.engine.DeployedForms;
 import org.hito.workflow.engine.Processes;
 import org.hito.workflow.engine.StartableProcess;
@@ -30,7 +30,7 @@ public class StartForms {
     private final Processes processes;
     private final JdbcClient jdbc;
     private final AuditLog auditLog;
-    private final CurrentActor actor;
+    private final CurrentUser currentUser;
     private final Clock clock;
 
     StartForms(
@@ -40,7 +40,7 @@ public class StartForms {
             Processes processes,
             JdbcClient jdbc,
             AuditLog auditLog,
-            CurrentActor actor,
+            CurrentUser currentUser,
             Clock clock) {
         this.table = table;
         this.forms = forms;
@@ -48,7 +48,7 @@ public class StartForms {
         this.processes = processes;
         this.jdbc = jdbc;
         this.auditLog = auditLog;
-        this.actor = actor;
+        this.currentUser = currentUser;
         this.clock = clock;
     }
 
@@ -62,7 +62,7 @@ public class StartForms {
 
     @Transactional(propagation = Propagation.MANDATORY)
     public void start(StartableProcess process, String businessKey, UUID initiative, FormInput validated) {
-        UUID person = actor.person();
+        UUID person = currentUser.person();
         Instant now = clock.instant().truncatedTo(ChronoUnit.MICROS);
         // The first gateway reads the answers, so they are stored before the instance has an id.
         TaskRow row = new TaskRow(

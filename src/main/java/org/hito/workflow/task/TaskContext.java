@@ -11,8 +11,8 @@ import java.util.function.Predicate;
 import org.hito.document.DocumentView;
 import org.hito.form.FormValue;
 import org.hito.initiative.document.ReadGrant;
-import org.hito.platform.CurrentActor;
-import org.hito.platform.ReadOnce;
+import org.hito.platform.CurrentUser;
+import org.hito.platform.RequestCache;
 import org.hito.platform.Sha256;
 import org.hito.workflow.engine.ShippedModels;
 import org.hito.workflow.region.TaskAssignment;
@@ -55,7 +55,7 @@ public class TaskContext implements ReadGrant {
     private final FormEntries entries;
     private final StepAnswers answers;
     private final TaskForms forms;
-    private final CurrentActor actor;
+    private final CurrentUser currentUser;
 
     TaskContext(
             MyTasks myTasks,
@@ -63,13 +63,13 @@ public class TaskContext implements ReadGrant {
             FormEntries entries,
             StepAnswers answers,
             TaskForms forms,
-            CurrentActor actor) {
+            CurrentUser currentUser) {
         this.myTasks = myTasks;
         this.table = table;
         this.entries = entries;
         this.answers = answers;
         this.forms = forms;
-        this.actor = actor;
+        this.currentUser = currentUser;
     }
 
     /** Empty for other tasks, whose holders read the record itself. */
@@ -124,10 +124,10 @@ public class TaskContext implements ReadGrant {
 
     @Override
     public boolean mayRead(DocumentView document) {
-        List<TaskRow> open = ReadOnce.read(
-                new Granting(actor.person(), document.initiative()), () -> granting(document.initiative()));
+        List<TaskRow> open = RequestCache.read(
+                new Granting(currentUser.person(), document.initiative()), () -> granting(document.initiative()));
         return open.stream()
-                .anyMatch(it -> actor.person().equals(document.uploadedBy())
+                .anyMatch(it -> currentUser.person().equals(document.uploadedBy())
                         || StepAnswers.strings(readable(it, entries(it)))
                                 .contains(document.id().toString()));
     }

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.initiative.Team;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.workflow.engine.Models;
 import org.hito.workflow.engine.Processes;
 import org.hito.workflow.task.MyTasks.TaskView;
@@ -74,7 +74,7 @@ public class TaskPage {
     private final Processes processes;
     private final List<TaskAside> asides;
     private final People people;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final TaskContext context;
     private final Team team;
     private final UnavailableTasks unavailable;
@@ -86,7 +86,7 @@ public class TaskPage {
             Processes processes,
             List<TaskAside> asides,
             People people,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             TaskContext context,
             Team team,
             UnavailableTasks unavailable,
@@ -96,7 +96,7 @@ public class TaskPage {
         this.processes = processes;
         this.asides = asides;
         this.people = people;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.context = context;
         this.team = team;
         this.unavailable = unavailable;
@@ -109,7 +109,7 @@ public class TaskPage {
         TaskRow row = task.row();
         boolean guest = row.routing() == TaskRow.Routing.CUSTOM
                 && row.initiative() != null
-                && !team.has(row.initiative(), currentActor.person());
+                && !team.has(row.initiative(), currentUser.person());
         List<TaskAside> visible = guest ? List.of() : asides;
         return new Shown(
                 myTasks.view(id),
@@ -191,6 +191,6 @@ public class TaskPage {
         if (row.assignee() == null) {
             return State.FREE;
         }
-        return row.assignee().equals(currentActor.person()) ? State.MINE : State.TAKEN;
+        return row.assignee().equals(currentUser.person()) ? State.MINE : State.TAKEN;
     }
 }

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.engine.Processes;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
@@ -75,7 +75,7 @@ public class TaskRepairs {
 
     private void lock(TaskRow task) {
         if (table.lockOpen(task.id()).isEmpty()) {
-            throw StateMoved.slip("problem.task-done");
+            throw StateConflict.harmless("problem.task-done");
         }
     }
 }

@@ -14,8 +14,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import org.hito.platform.PastMoment;
-import org.hito.platform.ReadOnce;
+import org.hito.platform.AsOfTime;
+import org.hito.platform.RequestCache;
 import org.hito.workflow.engine.DeployedForms.DeployedForm;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.RowMapper;
@@ -139,7 +139,7 @@ class TaskTable {
 
     /** Loads the task with its audience, draft and previous answers in one statement. */
     Optional<TaskInHand> find(String id) {
-        return ReadOnce.read(new One(id), () -> jdbc.sql(
+        return RequestCache.read(new One(id), () -> jdbc.sql(
                         """
                         SELECT t.*, d.data AS draft, d.saved_at, e.data AS entered,
                           (SELECT array_agg(a.key) FROM inbox_audience a WHERE a.task = t.id) AS audience
@@ -245,7 +245,7 @@ class TaskTable {
     Map<String, List<String>> audiences(Collection<String> tasks) {
         Map<String, List<String>> keys = new HashMap<>();
         jdbc.sql(
-                        PastMoment.read() == null
+                        AsOfTime.read() == null
                                 ? "SELECT task, key FROM inbox_audience WHERE task = ANY (?) ORDER BY key"
                                 : FORMER_AUDIENCES)
                 .param(tasks.toArray(String[]::new))
@@ -427,7 +427,7 @@ class TaskTable {
     }
 
     Set<UUID> projects(String process, String key) {
-        return ReadOnce.read(new ProjectsOf(process, key), () -> jdbc.sql(
+        return RequestCache.read(new ProjectsOf(process, key), () -> jdbc.sql(
                         """
                                 SELECT DISTINCT a.project FROM inbox_audience a JOIN inbox_task t ON t.id = a.task
                                 WHERE a.key = ? AND a.process = ? AND a.project IS NOT NULL AND t.state <> 'CANCELLED'

@@ -3,7 +3,7 @@ package org.hito.workflow.task;
 import java.util.List;
 import java.util.function.Supplier;
 import org.hito.platform.AfterRequest;
-import org.hito.platform.PastMoment;
+import org.hito.platform.AsOfTime;
 import org.hito.platform.ProblemException;
 import org.hito.platform.scheduling.OnTheHour;
 import org.hito.workflow.engine.DeployedForms;
@@ -72,7 +72,7 @@ class UnavailableTasks {
 
     /** The reading transaction cannot store the incident, so this is done after the request. */
     private ModelFailure report(TaskRow task, ModelFailure failure) {
-        if (RequestContextHolder.getRequestAttributes() != null && PastMoment.read() == null) {
+        if (RequestContextHolder.getRequestAttributes() != null && AsOfTime.read() == null) {
             AfterRequest.then(() -> incidents.reportTask(task.id(), failure));
         }
         return failure;

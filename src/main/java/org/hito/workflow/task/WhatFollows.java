@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.platform.CurrentActor;
-import org.hito.platform.web.Moments;
+import org.hito.platform.CurrentUser;
+import org.hito.platform.web.DateFormatter;
 import org.hito.workflow.engine.ShippedModels;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
@@ -44,8 +44,8 @@ public class WhatFollows {
     private final TaskThings things;
     private final ObjectProvider<Doers> doers;
     private final Audience audience;
-    private final CurrentActor currentActor;
-    private final Moments moments;
+    private final CurrentUser currentUser;
+    private final DateFormatter dateFormatter;
     private final MessageSource messages;
 
     WhatFollows(
@@ -56,8 +56,8 @@ public class WhatFollows {
             TaskThings things,
             ObjectProvider<Doers> doers,
             Audience audience,
-            CurrentActor currentActor,
-            Moments moments,
+            CurrentUser currentUser,
+            DateFormatter dateFormatter,
             MessageSource messages) {
         this.myTasks = myTasks;
         this.table = table;
@@ -66,8 +66,8 @@ public class WhatFollows {
         this.things = things;
         this.doers = doers;
         this.audience = audience;
-        this.currentActor = currentActor;
-        this.moments = moments;
+        this.currentUser = currentUser;
+        this.dateFormatter = dateFormatter;
         this.messages = messages;
     }
 
@@ -90,7 +90,7 @@ public class WhatFollows {
     }
 
     private boolean offered(TaskRow row) {
-        UUID person = currentActor.person();
+        UUID person = currentUser.person();
         return !row.held()
                 && (row.assignee() == null || row.assignee().equals(person))
                 && forms.handler(row.form()).map(FormHandler::offeredNext).orElse(true)
@@ -102,7 +102,7 @@ public class WhatFollows {
     /** Steps whose deadline users want to know have their own message. */
     private String now(TaskRow opened) {
         String own = SAID + opened.kebab() + (opened.due() == null ? ".open" : "");
-        String day = opened.due() == null ? "" : moments.day(opened.due());
+        String day = opened.due() == null ? "" : dateFormatter.day(opened.due());
         String said = messages.getMessage(own, new Object[] {day}, "", LocaleContextHolder.getLocale());
         return said == null || said.isEmpty() ? next(opened, day) : said;
     }

@@ -11,7 +11,7 @@ import org.hito.command.InputCommand;
 import org.hito.command.None;
 import org.hito.command.Redirect;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 
@@ -60,7 +60,7 @@ public class SaveView implements InputCommand<None, SaveView.SavedViewInput, Sav
                 .map(SavedView::id)
                 .findFirst();
         if (replaced.isEmpty() && mine.size() >= MAX_VIEWS) {
-            throw StateMoved.slip("problem.too-many-views", MAX_VIEWS);
+            throw StateConflict.harmless("problem.too-many-views", MAX_VIEWS);
         }
         SavedView view = new SavedView(replaced.orElseGet(UUID::randomUUID), name, filter.query());
         views.save(view);

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.NotFound;
 import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -17,16 +17,16 @@ public class SavedViews implements SubjectLoader<SavedView> {
     private static final String NOT_FOUND = "problem.view-not-found";
 
     private final JdbcClient jdbc;
-    private final CurrentActor actor;
+    private final CurrentUser currentUser;
 
-    SavedViews(JdbcClient jdbc, CurrentActor actor) {
+    SavedViews(JdbcClient jdbc, CurrentUser currentUser) {
         this.jdbc = jdbc;
-        this.actor = actor;
+        this.currentUser = currentUser;
     }
 
     public List<SavedView> mine() {
         return jdbc.sql("SELECT id, name, query FROM inbox_saved_filter WHERE person = ? ORDER BY lower(name), id")
-                .param(actor.person())
+                .param(currentUser.person())
                 .query(Rows.of(SavedView.class))
                 .list();
     }
@@ -37,7 +37,7 @@ public class SavedViews implements SubjectLoader<SavedView> {
                         INSERT INTO inbox_saved_filter (id, person, name, query) VALUES (?, ?, ?, ?)
                         ON CONFLICT (id) DO UPDATE SET name = excluded.name, query = excluded.query
                         """)
-                .params(view.id(), actor.person(), view.name(), view.query())
+                .params(view.id(), currentUser.person(), view.name(), view.query())
                 .update();
     }
 

@@ -16,7 +16,7 @@ import org.hito.command.InputCommand;
 import org.hito.document.DocumentView;
 import org.hito.document.Documents;
 import org.hito.form.FieldError;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
@@ -46,7 +46,7 @@ public class AddComment implements InputCommand<CommentSubject, AddComment.TeamC
     private final TeamCommentTable table;
     private final Colleagues colleagues;
     private final AuditLog auditLog;
-    private final CurrentActor actor;
+    private final CurrentUser currentUser;
     private final Clock clock;
     private final Documents documents;
 
@@ -54,13 +54,13 @@ public class AddComment implements InputCommand<CommentSubject, AddComment.TeamC
             TeamCommentTable table,
             Colleagues colleagues,
             AuditLog auditLog,
-            CurrentActor actor,
+            CurrentUser currentUser,
             Clock clock,
             Documents documents) {
         this.table = table;
         this.colleagues = colleagues;
         this.auditLog = auditLog;
-        this.actor = actor;
+        this.currentUser = currentUser;
         this.clock = clock;
         this.documents = documents;
     }
@@ -86,7 +86,7 @@ public class AddComment implements InputCommand<CommentSubject, AddComment.TeamC
                 .map(Colleague::id)
                 .toList();
         TeamComment comment =
-                table.add(subject, text, mentioned, List.copyOf(evidence.keySet()), actor.person(), clock.instant());
+                table.add(subject, text, mentioned, List.copyOf(evidence.keySet()), currentUser.person(), clock.instant());
         auditLog.record(TeamworkRecords.COMMENTS
                 .entry(TeamworkRecords.COMMENTED, comment)
                 .evidence(evidence));

@@ -6,7 +6,7 @@ import java.util.UUID;
 import org.hito.command.CommandRoute;
 import org.hito.initiative.Initiative;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
@@ -28,14 +28,14 @@ public class AddTodo implements FormCommand<Initiative, Todo> {
 
     private final Todos todos;
     private final Colleagues colleagues;
-    private final CurrentActor actor;
+    private final CurrentUser currentUser;
     private final CommunityCalendar calendar;
     private final TodoWriter writer;
 
-    AddTodo(Todos todos, Colleagues colleagues, CurrentActor actor, CommunityCalendar calendar, TodoWriter writer) {
+    AddTodo(Todos todos, Colleagues colleagues, CurrentUser currentUser, CommunityCalendar calendar, TodoWriter writer) {
         this.todos = todos;
         this.colleagues = colleagues;
-        this.actor = actor;
+        this.currentUser = currentUser;
         this.calendar = calendar;
         this.writer = writer;
     }
@@ -61,7 +61,7 @@ public class AddTodo implements FormCommand<Initiative, Todo> {
                 new Recurrence.Occurrence(form.due(), null),
                 Recurrence.ofOption(form.repeats()),
                 null,
-                actor.person()));
+                currentUser.person()));
         colleagues.send("todo.assigned", todo.initiative(), Set.of(todo.assignee()), todo.title(), todo.path());
         return todo;
     }

@@ -13,7 +13,7 @@ import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Team;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.hito.platform.Rows;
@@ -31,7 +31,7 @@ public class Colleagues {
     private final People people;
     private final Notices notices;
     private final ApplicationEventPublisher events;
-    private final CurrentActor actor;
+    private final CurrentUser currentUser;
     private final JdbcClient jdbc;
 
     Colleagues(
@@ -40,14 +40,14 @@ public class Colleagues {
             People people,
             Notices notices,
             ApplicationEventPublisher events,
-            CurrentActor actor,
+            CurrentUser currentUser,
             JdbcClient jdbc) {
         this.team = team;
         this.initiatives = initiatives;
         this.people = people;
         this.notices = notices;
         this.events = events;
-        this.actor = actor;
+        this.currentUser = currentUser;
         this.jdbc = jdbc;
     }
 
@@ -88,7 +88,7 @@ public class Colleagues {
 
     /** Notifies those of the people who belong to the team, except the current user. */
     void send(String event, UUID initiative, Collection<UUID> to, String title, String path) {
-        UUID sender = actor.get().person();
+        UUID sender = currentUser.get().person();
         String senderName = Optional.ofNullable(sender)
                 .flatMap(people::find)
                 .map(PersonView::displayName)

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.hito.platform.SearchWords;
+import org.hito.platform.SearchPatterns;
 
 /** Finds the colleagues that a text mentions with an at sign and their full name, first name or username. Case and accents are ignored. */
 final class Mentions {
@@ -27,7 +27,7 @@ final class Mentions {
                 .map(Pattern::quote)
                 .collect(Collectors.joining("|"));
         return Pattern.compile("(?U)(?<!\\w)@(" + names + ")(?![.@-]?\\w)")
-                .matcher(SearchWords.whole(text))
+                .matcher(SearchPatterns.plainFullText(text))
                 .results()
                 .flatMap(it -> byName.getOrDefault(it.group(1), List.of()).stream())
                 .collect(Collectors.toSet());
@@ -35,6 +35,6 @@ final class Mentions {
 
     private static Map<String, List<Colleague>> groupBy(List<Colleague> team, Function<Colleague, String> name) {
         return team.stream()
-                .collect(Collectors.groupingBy(name.andThen(SearchWords::whole), HashMap::new, Collectors.toList()));
+                .collect(Collectors.groupingBy(name.andThen(SearchPatterns::plainFullText), HashMap::new, Collectors.toList()));
     }
 }

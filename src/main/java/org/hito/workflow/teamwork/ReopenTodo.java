@@ -5,7 +5,7 @@ import org.hito.audit.AuditLog;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.task.Notices;
 
 /** Returns a completed to-do to its assignee. */
@@ -34,7 +34,7 @@ public class ReopenTodo implements ButtonCommand<Todo, Todo> {
 
     @Override
     public Permission permission(Todo todo) {
-        return todos.permission(todo).unless(!todo.done(), () -> StateMoved.slip("problem.todo-open"));
+        return todos.permission(todo).unless(!todo.done(), () -> StateConflict.harmless("problem.todo-open"));
     }
 
     @Override

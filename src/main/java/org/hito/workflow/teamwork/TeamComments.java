@@ -9,7 +9,7 @@ import org.hito.document.Documents;
 import org.hito.initiative.RecordAccess;
 import org.hito.initiative.Team;
 import org.hito.initiative.TeamRole;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Ids;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageLimit;
@@ -31,7 +31,7 @@ public class TeamComments implements SubjectLoader<CommentSubject> {
     private final Colleagues colleagues;
     private final RecordAccess access;
     private final Team team;
-    private final CurrentActor actor;
+    private final CurrentUser currentUser;
     private final Documents documents;
     private final MultipartProperties uploads;
 
@@ -41,7 +41,7 @@ public class TeamComments implements SubjectLoader<CommentSubject> {
             Colleagues colleagues,
             RecordAccess access,
             Team team,
-            CurrentActor actor,
+            CurrentUser currentUser,
             Documents documents,
             MultipartProperties uploads) {
         this.kinds = kinds;
@@ -49,7 +49,7 @@ public class TeamComments implements SubjectLoader<CommentSubject> {
         this.colleagues = colleagues;
         this.access = access;
         this.team = team;
-        this.actor = actor;
+        this.currentUser = currentUser;
         this.documents = documents;
         this.uploads = uploads;
     }
@@ -94,7 +94,7 @@ public class TeamComments implements SubjectLoader<CommentSubject> {
 
     /** Whether the current user is the author of a comment or the director of its initiative. */
     public boolean mayAnnul(UUID initiative, UUID author) {
-        UUID me = actor.person();
+        UUID me = currentUser.person();
         return me.equals(author) || team.of(initiative).contains(new Team.Member(initiative, me, TeamRole.DIRECTOR));
     }
 
@@ -117,7 +117,7 @@ public class TeamComments implements SubjectLoader<CommentSubject> {
         boolean mayComment = mayWrite(initiative);
         List<Colleague> others = mayComment
                 ? colleagues.mentionable(initiative).stream()
-                        .filter(it -> !it.id().equals(actor.person()))
+                        .filter(it -> !it.id().equals(currentUser.person()))
                         .toList()
                 : List.of();
         return new Conversation(

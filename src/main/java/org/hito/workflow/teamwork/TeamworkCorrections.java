@@ -3,7 +3,7 @@ package org.hito.workflow.teamwork;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.FormPrefill;
@@ -20,7 +20,7 @@ public class TeamworkCorrections {
     private final TeamCommentTable commentTable;
     private final Colleagues colleagues;
     private final Notices notices;
-    private final CurrentActor actor;
+    private final CurrentUser currentUser;
 
     TeamworkCorrections(
             Todos todos,
@@ -29,14 +29,14 @@ public class TeamworkCorrections {
             TeamCommentTable commentTable,
             Colleagues colleagues,
             Notices notices,
-            CurrentActor actor) {
+            CurrentUser currentUser) {
         this.todos = todos;
         this.table = table;
         this.comments = comments;
         this.commentTable = commentTable;
         this.colleagues = colleagues;
         this.notices = notices;
-        this.actor = actor;
+        this.currentUser = currentUser;
     }
 
     public Permission todoPermission(UUID todo) {
@@ -67,7 +67,7 @@ public class TeamworkCorrections {
     /** Nobody changes what another person has written. */
     public Permission commentCorrection(UUID author) {
         return Permission.granted()
-                .unless(!author.equals(actor.person()), () -> new NotAllowed("problem.comment-not-yours"));
+                .unless(!author.equals(currentUser.person()), () -> new NotAllowed("problem.comment-not-yours"));
     }
 
     /** Withdraws the notifications of a conversation whose last comment was annulled. */

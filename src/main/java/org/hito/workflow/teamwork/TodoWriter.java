@@ -4,7 +4,7 @@ import java.time.LocalDate;
 import java.util.UUID;
 import org.hito.audit.AuditLog;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.springframework.stereotype.Component;
 
 /** Stores and logs new to-dos. The caller checks the permission. */
@@ -13,19 +13,19 @@ public class TodoWriter {
 
     private final TodoTable table;
     private final AuditLog auditLog;
-    private final CurrentActor actor;
+    private final CurrentUser currentUser;
     private final CommunityCalendar calendar;
 
-    TodoWriter(TodoTable table, AuditLog auditLog, CurrentActor actor, CommunityCalendar calendar) {
+    TodoWriter(TodoTable table, AuditLog auditLog, CurrentUser currentUser, CommunityCalendar calendar) {
         this.table = table;
         this.auditLog = auditLog;
-        this.actor = actor;
+        this.currentUser = currentUser;
         this.calendar = calendar;
     }
 
     /** Gives the current user a to-do that is also shown on the page of the organisation. */
     public void addFollowUp(UUID initiative, UUID organisation, String title, LocalDate due) {
-        UUID me = actor.person();
+        UUID me = currentUser.person();
         add(new NewTodo(initiative, title, "", me, new Recurrence.Occurrence(due, null), null, organisation, me));
     }
 

@@ -9,14 +9,14 @@ import org.hito.form.FormOption;
 import org.hito.initiative.RecordAccess;
 import org.hito.initiative.Team;
 import org.hito.initiative.TeamRole;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Ids;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.platform.list.SqlSource;
-import org.hito.platform.past.Past;
+import org.hito.platform.past.AsOfReader;
 import org.springframework.stereotype.Component;
 
 /** Reads to-dos for the current user, and says who may change them. */
@@ -29,21 +29,21 @@ public class Todos implements SubjectLoader<Todo> {
     private final Colleagues colleagues;
     private final RecordAccess access;
     private final Team team;
-    private final CurrentActor actor;
-    private final Past past;
+    private final CurrentUser currentUser;
+    private final AsOfReader asOfReader;
 
-    Todos(TodoTable table, Colleagues colleagues, RecordAccess access, Team team, CurrentActor actor, Past past) {
+    Todos(TodoTable table, Colleagues colleagues, RecordAccess access, Team team, CurrentUser currentUser, AsOfReader asOfReader) {
         this.table = table;
         this.colleagues = colleagues;
         this.access = access;
         this.team = team;
-        this.actor = actor;
-        this.past = past;
+        this.currentUser = currentUser;
+        this.asOfReader = asOfReader;
     }
 
     public Todo get(String id) {
         UUID key = Ids.of(id, NOT_FOUND);
-        return past.there("inbox_todo", key, () -> table.find(key)
+        return asOfReader.readExisting("inbox_todo", key, () -> table.find(key)
                 .filter(it -> colleagues.mayRead(it.initiative()))
                 .orElseThrow(() -> new NotFound(NOT_FOUND)));
     }
@@ -56,7 +56,7 @@ public class Todos implements SubjectLoader<Todo> {
 
     /** The open to-dos that the current user has created, by due date. */
     public SqlSource<Todo> createdByMe() {
-        return table.openCreatedBy(actor.person());
+        return table.openCreatedBy(currentUser.person());
     }
 
     /** The open to-dos about an organisation that the current user may read, by due date. */
@@ -66,7 +66,7 @@ public class Todos implements SubjectLoader<Todo> {
 
     /** The assignee, the creator and the director may change a to-do. */
     Permission permission(Todo todo) {
-        UUID me = actor.person();
+        UUID me = currentUser.person();
         boolean involved = me.equals(todo.assignee())
                 || me.equals(todo.createdBy())
                 || team.of(todo.initiative()).contains(new Team.Member(todo.initiative(), me, TeamRole.DIRECTOR));
@@ -76,7 +76,7 @@ public class Todos implements SubjectLoader<Todo> {
     }
 
     Permission permissionWhileOpen(Todo todo) {
-        return permission(todo).unless(todo.done(), () -> StateMoved.slip("problem.todo-done"));
+        return permission(todo).unless(todo.done(), () -> StateConflict.harmless("problem.todo-done"));
     }
 
     Map<String, List<FormOption>> formOptions(UUID initiative) {

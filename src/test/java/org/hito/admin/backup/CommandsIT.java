@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.hito.HitoCommandLine;
-import org.hito.platform.backup.BackupPlace.Kept;
+import org.hito.platform.backup.BackupFolder.StoredBackup;
 import org.hito.platform.backup.OwnedDatabase;
 import org.hito.platform.backup.TakeBackup;
 import org.hito.platform.database.TestServer;
@@ -67,9 +67,9 @@ class CommandsIT {
     @Test
     void ofOldBackupsOneADayAWeekAndAMonthStays() {
         Instant now = Instant.parse("2026-12-20T07:00:00Z");
-        List<Kept> all = new ArrayList<>();
+        List<StoredBackup> all = new ArrayList<>();
         for (int hours = 0; hours < 24 * 500; hours += 12) {
-            all.add(new Kept(folder.resolve(hours + ".zip"), now.minusSeconds(3600L * hours), 1));
+            all.add(new StoredBackup(folder.resolve(hours + ".zip"), now.minusSeconds(3600L * hours), 1));
         }
         List<?> gone = new BackupRetentionPolicy(java.time.ZoneOffset.UTC).superfluous(all);
         all.removeAll(gone);

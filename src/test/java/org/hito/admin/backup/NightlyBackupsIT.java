@@ -21,7 +21,7 @@ import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.identity.People;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Sha256;
-import org.hito.platform.backup.BackupPlace;
+import org.hito.platform.backup.BackupFolder;
 import org.hito.platform.backup.OwnedDatabase;
 import org.hito.platform.backup.TakeBackup;
 import org.hito.testing.HitoTest;
@@ -60,7 +60,7 @@ class NightlyBackupsIT {
 
     @Test
     void thinningDeletesOnlyTheEvidenceThatNoKeptBackupNeeds() throws Exception {
-        BackupPlace place = new BackupPlace(folder);
+        BackupFolder place = new BackupFolder(folder);
         Stage stage = scene.registered();
         scene.upload(stage);
         Instant noon = calendar.at(calendar.today(), LocalTime.NOON).minus(Duration.ofDays(3));

@@ -29,7 +29,7 @@ import org.hito.identity.PeopleRegister;
 import org.hito.identity.PeopleRegister.NewPerson;
 import org.hito.identity.erasure.ErasureHistory;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.Community;
@@ -88,7 +88,7 @@ class ErasureIT {
     CommunityCalendar calendar;
 
     @Autowired
-    Moments moments;
+    DateFormatter dateFormatter;
 
     @Value("${hito.data-dir}")
     Path data;
@@ -311,13 +311,13 @@ class ErasureIT {
                         "Se borró · En registros del historial",
                         "Se conserva · En decisiones, actas y expedientes",
                         "Ley 962 de 2005",
-                        moments.day(until))
+                        dateFormatter.day(until))
                 .doesNotContain("keeping.erasure", "keeping.why", "??");
         assertThat(Answer.of(mvc, 200, get("/retention").with(as.visitor("auditor"))))
                 .contains(
                         "id=\"erasure-" + erasureEntry.entry(),
                         "\"/audit/streams/system/" + erasureEntry.entry() + "\">Ver el registro ",
-                        moments.day(until));
+                        dateFormatter.day(until));
         assertThat(Answer.of(mvc, 302, get("/people/" + person + "/erasure").with(as.visitor("auditor"))))
                 .isEmpty();
         assertThat(send(200, "auditor", get("/api/retention"), null)).contains("\"until\":\"" + until + "\"");

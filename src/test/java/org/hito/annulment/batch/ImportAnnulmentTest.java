@@ -18,7 +18,7 @@ import org.hito.audit.AuditEntry;
 import org.hito.creation.phase.CreationScene;
 import org.hito.finance.MoneyScene;
 import org.hito.platform.Savepoints;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.results.indicator.Indicators;
 import org.hito.results.measurement.IndicatorSample;
 import org.hito.results.measurement.Measurement;
@@ -161,9 +161,9 @@ class ImportAnnulmentTest {
             return assertThatThrownBy(() -> scene.bean(Savepoints.class).run(() -> {
                         auditLog.record(entry.apply("initiative.past-refused"));
                         scene.bean(AuditLog.EngineHistory.class).write();
-                        throw new StateMoved("problem.not-found");
+                        throw new StateConflict("problem.not-found");
                     }))
-                    .isInstanceOf(StateMoved.class);
+                    .isInstanceOf(StateConflict.class);
         });
 
         assertThat(creation.trail(scene.stage))

@@ -16,8 +16,8 @@ import org.hito.audit.Checkpoints;
 import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
-import org.hito.platform.Actor;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.ActingUser;
+import org.hito.platform.CurrentUser;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,7 +38,7 @@ class ProofAmongCheckpointsTest {
     Proofs proofs;
 
     @Autowired
-    CurrentActor actor;
+    CurrentUser currentUser;
 
     @Autowired
     DataSource database;
@@ -89,7 +89,7 @@ class ProofAmongCheckpointsTest {
 
     private UnpackedProof fits(UUID person, UUID round) throws Exception {
         ByteArrayOutputStream zip = new ByteArrayOutputStream();
-        actor.as(Actor.person(person), () -> proofs.ofDecision(round)).writeTo(zip, percent -> {});
+        currentUser.as(ActingUser.person(person), () -> proofs.ofDecision(round)).writeTo(zip, percent -> {});
         UnpackedProof unpacked = UnpackedProof.of(zip.toByteArray(), folder.resolve("decision"));
         Verdict verdict = unpacked.verify();
         assertThat(verdict.says()).contains("Everything fits");

@@ -13,7 +13,7 @@ import java.util.UUID;
 import org.hito.assurance.proof.SealFinder.SubmittedDocument;
 import org.hito.audit.AuditStream;
 import org.hito.audit.HistoryEntry;
-import org.hito.platform.Actor;
+import org.hito.platform.ActingUser;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -69,7 +69,7 @@ class SealFinderTest {
                         STREAM.name(),
                         seq,
                         Instant.EPOCH,
-                        Actor.Kind.PERSON,
+                        ActingUser.Kind.PERSON,
                         null,
                         "council.item-submitted",
                         null,

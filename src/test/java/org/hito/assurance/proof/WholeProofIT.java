@@ -18,8 +18,8 @@ import org.hito.assurance.proof.UnpackedProof.Verdict;
 import org.hito.audit.Checkpoints;
 import org.hito.audit.ExportedCheckpoint;
 import org.hito.identity.People;
-import org.hito.platform.Actor;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.ActingUser;
+import org.hito.platform.CurrentUser;
 import org.hito.testing.As;
 import org.hito.testing.DemoTest;
 import org.hito.testing.Depth;
@@ -50,7 +50,7 @@ class WholeProofIT {
     People people;
 
     @Autowired
-    CurrentActor actor;
+    CurrentUser currentUser;
 
     @Autowired
     JdbcTemplate jdbc;
@@ -182,7 +182,7 @@ class WholeProofIT {
                 WHERE b.withdrawn_at IS NULL ORDER BY b.round LIMIT 1
                 """);
         UUID auditor = people.findByUsername("auditor").orElseThrow().id();
-        UnpackedProof proof = fits(actor.as(Actor.person(auditor), () -> proofs.ofDecision((UUID) voted.get("round"))));
+        UnpackedProof proof = fits(currentUser.as(ActingUser.person(auditor), () -> proofs.ofDecision((UUID) voted.get("round"))));
         assertThat(proof.text("index.html")).contains("Votó " + voted.get("name") + ", suplente");
         assertThat(proof.text("index.en.html")).contains("Cast by " + voted.get("name") + ", substitute");
     }
@@ -198,7 +198,7 @@ class WholeProofIT {
                 ORDER BY r.id LIMIT 1
                 """);
         UUID auditor = people.findByUsername("auditor").orElseThrow().id();
-        String index = fits(actor.as(Actor.person(auditor), () -> proofs.ofDecision((UUID) shown.get("id"))))
+        String index = fits(currentUser.as(ActingUser.person(auditor), () -> proofs.ofDecision((UUID) shown.get("id"))))
                 .text("index.html");
         assertThat(HtmlUtils.htmlUnescape(index))
                 .contains(
@@ -216,7 +216,7 @@ class WholeProofIT {
                 WHERE status = 'MET' AND shown IS NOT NULL ORDER BY length(evidence) DESC, id LIMIT 1
                 """);
         UUID auditor = people.findByUsername("auditor").orElseThrow().id();
-        UnpackedProof proof = fits(actor.as(Actor.person(auditor), () -> proofs.ofDecision((UUID) met.get("round"))));
+        UnpackedProof proof = fits(currentUser.as(ActingUser.person(auditor), () -> proofs.ofDecision((UUID) met.get("round"))));
         assertThat(proof.text("index.html"))
                 .contains(
                         "Condiciones",
@@ -259,7 +259,7 @@ class WholeProofIT {
 
     private ProofScope everything() {
         UUID auditor = people.findByUsername("auditor").orElseThrow().id();
-        return actor.as(Actor.person(auditor), everything::all);
+        return currentUser.as(ActingUser.person(auditor), everything::all);
     }
 
     @Test
@@ -290,7 +290,7 @@ class WholeProofIT {
                 continue;
             }
             UnpackedProof proof =
-                    fits(actor.as(Actor.person(auditor), () -> proofs.ofDecision((UUID) decision.get("id"))));
+                    fits(currentUser.as(ActingUser.person(auditor), () -> proofs.ofDecision((UUID) decision.get("id"))));
             String files = proof.text("files.txt");
             for (String paper : JsonPath.<List<String>>read(String.valueOf(decision.get("papers")), "$[*].sha256")) {
                 assertThat(files).as("paper of " + decision).contains(paper);
@@ -310,8 +310,8 @@ class WholeProofIT {
 
     private Proofs.Proof proof(String username, UUID initiative) {
         UUID person = people.findByUsername(username).orElseThrow().id();
-        return actor.as(
-                Actor.person(person),
+        return currentUser.as(
+                ActingUser.person(person),
                 () -> initiative == null ? proofs.ofEverything() : proofs.ofInitiative(initiative));
     }
 

@@ -12,7 +12,7 @@ import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.HistoryEntry;
 import org.hito.audit.AuditEntry;
-import org.hito.platform.Actor;
+import org.hito.platform.ActingUser;
 import org.junit.jupiter.api.Test;
 
 /** What a declaration writes, and which declarations are rejected. */
@@ -92,6 +92,6 @@ class RecordTypeTest {
 
     private static HistoryEntry entry(String event) {
         return new HistoryEntry(
-                "system", 1, Instant.EPOCH, Actor.Kind.values()[0], null, event, null, Map.of(), Map.of(), "00");
+                "system", 1, Instant.EPOCH, ActingUser.Kind.values()[0], null, event, null, Map.of(), Map.of(), "00");
     }
 }

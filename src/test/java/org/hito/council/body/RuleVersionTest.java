@@ -21,7 +21,7 @@ import org.hito.organisation.register.ActorKind;
 import org.hito.platform.BadInput;
 import org.hito.platform.MovableClock;
 import org.hito.platform.NotAllowed;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.testing.Community;
 import org.hito.testing.CouncilCommands;
 import org.hito.testing.HitoTest;
@@ -141,7 +141,7 @@ class RuleVersionTest {
         UUID item = scene.strategic(council, "Sede de la feria " + UUID.randomUUID());
         UUID first = scene.last(item).id();
         assertThatThrownBy(() -> scene.run(council.chair(), () -> councils.reopen(first, "Cambió el costo")))
-                .isInstanceOf(StateMoved.class);
+                .isInstanceOf(StateConflict.class);
         decide(council, item);
         assertThatThrownBy(() -> scene.run(council.members().get(1), () -> councils.reopen(first, "Cambió el costo")))
                 .isInstanceOf(NotAllowed.class);
@@ -152,7 +152,7 @@ class RuleVersionTest {
         assertThat(links.later().get(item).item()).isEqualTo(again);
         assertThat(links.earlier().get(again).round()).isEqualTo(first);
         assertThatThrownBy(() -> scene.run(council.chair(), () -> councils.reopen(first, "Otra vez")))
-                .isInstanceOf(StateMoved.class);
+                .isInstanceOf(StateConflict.class);
     }
 
     @Test
@@ -162,19 +162,19 @@ class RuleVersionTest {
         assertThatThrownBy(() -> scene.run(
                         council.chair(),
                         () -> councils.reopen(scene.last(council).id(), "Otra vez")))
-                .isInstanceOf(StateMoved.class);
+                .isInstanceOf(StateConflict.class);
     }
 
     @Test
     void an_initiative_names_a_council_of_its_own_between_rounds_and_one_advisory_council() {
         Before council = scene.council(1);
-        assertThatThrownBy(() -> body(council, BodyKind.PROMOTER_COUNCIL)).isInstanceOf(StateMoved.class);
+        assertThatThrownBy(() -> body(council, BodyKind.PROMOTER_COUNCIL)).isInstanceOf(StateConflict.class);
         scene.vote(council, 0, Vote.APPROVE);
         UUID own = body(council, BodyKind.PROMOTER_COUNCIL);
         assertThat(initiatives.get(council.initiative()).body()).isEqualTo(own);
         UUID advisers = body(council, BodyKind.ADVISORY_COUNCIL);
         assertThat(initiatives.get(council.initiative()).advisoryBody()).isEqualTo(advisers);
-        assertThatThrownBy(() -> body(council, BodyKind.ADVISORY_COUNCIL)).isInstanceOf(StateMoved.class);
+        assertThatThrownBy(() -> body(council, BodyKind.ADVISORY_COUNCIL)).isInstanceOf(StateConflict.class);
         UUID committee = body(council, BodyKind.COMMITTEE);
         assertThat(bodies.get(committee).initiative()).isEqualTo(council.initiative());
         assertThat(initiatives.get(council.initiative()).body()).isEqualTo(own);
@@ -188,7 +188,7 @@ class RuleVersionTest {
         assertThatThrownBy(() -> scene.as(
                         council.admin(),
                         () -> councils.addSeat(advisers, Position.MEMBER, "Empresa 10", Sector.PRIVATE)))
-                .isInstanceOf(StateMoved.class)
+                .isInstanceOf(StateConflict.class)
                 .hasMessageContaining("problem.nine-advisers");
     }
 

@@ -21,7 +21,7 @@ import org.hito.organisation.register.ActorKind;
 import org.hito.platform.BadInput;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.testing.Community;
 import org.hito.testing.CouncilCommands;
 import org.hito.testing.HitoTest;
@@ -91,7 +91,7 @@ class SubstituteTest {
 
         assertThatThrownBy(() ->
                         scene.run(council.admin(), () -> councils.giveSeat(seat, later, LocalDate.of(2023, 12, 31))))
-                .isInstanceOf(StateMoved.class);
+                .isInstanceOf(StateConflict.class);
 
         assertThat(bodies.seats(council.body()).get(1).holder()).isEqualTo(next);
         scene.run(council.admin(), () -> councils.giveSeat(seat, later, LocalDate.of(2024, 1, 1)));
@@ -125,10 +125,10 @@ class SubstituteTest {
         again(council);
         UUID round = scene.last(council).id();
         scene.run(first, () -> castBallot.execute(round, said(Vote.APPROVE)));
-        assertThatThrownBy(() -> scene.vote(council, 1, Vote.REJECT)).isInstanceOf(StateMoved.class);
+        assertThatThrownBy(() -> scene.vote(council, 1, Vote.REJECT)).isInstanceOf(StateConflict.class);
         scene.vote(council, 2, Vote.APPROVE);
         assertThatThrownBy(() -> scene.run(second, () -> castBallot.execute(round, said(Vote.REJECT))))
-                .isInstanceOf(StateMoved.class);
+                .isInstanceOf(StateConflict.class);
         assertThat(scene.last(council).tally().cast()).isEqualTo(2);
     }
 
@@ -175,7 +175,7 @@ class SubstituteTest {
         scene.run(council.admin(), () -> councils.endSubstitute(seat));
         assertThat(bodies.seatsOf(now)).isEmpty();
         assertThatThrownBy(() -> scene.run(council.admin(), () -> councils.endSubstitute(seat)))
-                .isInstanceOf(StateMoved.class);
+                .isInstanceOf(StateConflict.class);
     }
 
     @Test
@@ -185,7 +185,7 @@ class SubstituteTest {
         assertThatThrownBy(() -> scene.run(
                         council.admin(),
                         () -> councils.giveSubstitute(council.seats().get(1), person, SINCE, null)))
-                .isInstanceOf(StateMoved.class);
+                .isInstanceOf(StateConflict.class);
         assertThatThrownBy(() -> scene.run(
                         council.admin(),
                         () -> councils.addBody(
@@ -206,7 +206,7 @@ class SubstituteTest {
         UUID seat =
                 scene.as(council.admin(), () -> councils.addSeat(advisers, Position.CHAIR, "Empresa", Sector.PRIVATE));
         assertThatThrownBy(() -> scene.run(council.admin(), () -> councils.giveSubstitute(seat, person, SINCE, null)))
-                .isInstanceOf(StateMoved.class);
+                .isInstanceOf(StateConflict.class);
     }
 
     @Test
@@ -215,18 +215,18 @@ class SubstituteTest {
         UUID seat = council.seats().get(1);
         UUID holder = council.members().get(2);
         assertThatThrownBy(() -> scene.run(council.admin(), () -> councils.giveSubstitute(seat, holder, SINCE, null)))
-                .isInstanceOf(StateMoved.class);
+                .isInstanceOf(StateConflict.class);
         UUID substitute = substitute(council, 1);
         assertThatThrownBy(() -> scene.run(
                         council.admin(),
                         () -> councils.giveSubstitute(council.seats().get(2), substitute, SINCE, null)))
-                .isInstanceOf(StateMoved.class);
+                .isInstanceOf(StateConflict.class);
         assertThatThrownBy(() -> scene.run(
                         council.admin(), () -> councils.giveSeat(council.seats().get(2), substitute, SINCE)))
-                .isInstanceOf(StateMoved.class);
+                .isInstanceOf(StateConflict.class);
         UUID auditor = scene.person("auditor", "AUDITOR");
         assertThatThrownBy(() -> scene.run(council.admin(), () -> councils.giveSubstitute(seat, auditor, SINCE, null)))
-                .isInstanceOf(StateMoved.class);
+                .isInstanceOf(StateConflict.class);
         assertThatThrownBy(() -> scene.run(
                         council.admin(),
                         () -> councils.giveSubstitute(seat, scene.person("x", null), SINCE, SINCE.minusDays(1))))

@@ -23,7 +23,7 @@ import org.hito.council.rule.Vote;
 import org.hito.platform.MovableClock;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
-import org.hito.platform.web.Phrases;
+import org.hito.platform.web.MessageFormatter;
 import org.hito.testing.As;
 import org.hito.testing.CouncilCommands;
 import org.hito.testing.HitoTest;
@@ -59,7 +59,7 @@ class DecisionRegisterTest {
     Notices notices;
 
     @Autowired
-    Phrases phrases;
+    MessageFormatter messageFormatter;
 
     @Autowired
     RoundAccess access;
@@ -256,7 +256,7 @@ class DecisionRegisterTest {
     private List<String> told(UUID person, UUID decision) {
         return scene.as(person, () -> notices.mine(50)).stream()
                 .filter(it -> ("/decisions/" + decision).equals(it.path()))
-                .map(it -> phrases.say("notice." + it.event(), it.args()))
+                .map(it -> messageFormatter.format("notice." + it.event(), it.args()))
                 .toList();
     }
 

@@ -48,7 +48,7 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.MovableClock;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.testing.CouncilCommands;
 import org.hito.testing.Depth;
 import org.hito.testing.HitoTest;
@@ -360,7 +360,7 @@ class RandomCouncilHistoriesIT {
         try {
             scene.run(person, action);
             return true;
-        } catch (NotFound | NotAllowed | StateMoved refused) {
+        } catch (NotFound | NotAllowed | StateConflict refused) {
             return false;
         }
     }

@@ -23,7 +23,7 @@ import org.hito.council.session.EarlierActionItems;
 import org.hito.identity.People;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.MovableClock;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.testing.As;
 import org.hito.testing.Community;
 import org.hito.testing.HitoTest;
@@ -126,7 +126,7 @@ class MinutesEditingTest {
         assertThat(proofs.entryHash(worded)).isNotEqualTo(proofs.entryHash(drafted));
 
         assertThatThrownBy(() -> community.run(council.chair(), () -> approve(id, drafted.digest())))
-                .isInstanceOf(StateMoved.class);
+                .isInstanceOf(StateConflict.class);
         community.run(council.chair(), () -> approve(id, worded.digest()));
         api(409, council.secretary(), post(path() + "/points/1"), sent("Otro", "Otra cosa"));
         assertThat(minutes().digest()).isEqualTo(worded.digest());

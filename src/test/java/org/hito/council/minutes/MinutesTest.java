@@ -24,8 +24,8 @@ import org.hito.council.session.Session;
 import org.hito.identity.InvalidAccountData;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
-import org.hito.platform.StateMoved;
-import org.hito.platform.TooMany;
+import org.hito.platform.StateConflict;
+import org.hito.platform.TooManyRequests;
 import org.hito.testing.Community;
 import org.hito.testing.HitoTest;
 import org.hito.testing.PdfUa;
@@ -241,10 +241,10 @@ class MinutesTest {
                                 SignMinutes.class,
                                 Target.of(id),
                                 new MinutesSignatureRequest(MinutesScene.PASSWORD, STATEMENT, null))))
-                .isInstanceOf(StateMoved.class);
+                .isInstanceOf(StateConflict.class);
         community.run(council.chair(), () -> runner.run(ApproveMinutes.class, Target.of(id)));
         assertThatThrownBy(() -> community.run(council.chair(), () -> runner.run(ApproveMinutes.class, Target.of(id))))
-                .isInstanceOf(StateMoved.class);
+                .isInstanceOf(StateConflict.class);
         assertThatThrownBy(() -> community.run(
                         council.members().get(1),
                         () -> runner.run(
@@ -262,7 +262,7 @@ class MinutesTest {
                                 SignMinutes.class,
                                 Target.of(id),
                                 new MinutesSignatureRequest(MinutesScene.PASSWORD, STATEMENT, null))))
-                .isInstanceOf(StateMoved.class);
+                .isInstanceOf(StateConflict.class);
     }
 
     @Test
@@ -290,7 +290,7 @@ class MinutesTest {
                                 SignMinutes.class,
                                 Target.of(id),
                                 new MinutesSignatureRequest(MinutesScene.PASSWORD, STATEMENT, null))))
-                .isInstanceOf(TooMany.class);
+                .isInstanceOf(TooManyRequests.class);
         assertThat(as(council.chair(), id).signatures()).isEmpty();
     }
 
@@ -303,7 +303,7 @@ class MinutesTest {
                                 Target.of(id),
                                 new MinutesCorrectionRequest("Donde dice 15:04 son las 15:05.", null))
                         .id()))
-                .isInstanceOf(StateMoved.class);
+                .isInstanceOf(StateConflict.class);
         closed(council, id);
         byte[] before = paper.of(as(council.chair(), id), "es");
         assertThatThrownBy(() -> community.run(council.chair(), () -> runner.run(

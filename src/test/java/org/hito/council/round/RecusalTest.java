@@ -19,7 +19,7 @@ import org.hito.organisation.merge.OrganisationMerger;
 import org.hito.organisation.register.ActorKind;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.testing.Community;
 import org.hito.testing.CouncilCommands;
 import org.hito.testing.HitoTest;
@@ -63,7 +63,7 @@ class RecusalTest {
         assertThat(seat(council, 2).claims().get(0).ruling().reasons()).isEqualTo("He visto los papeles");
         assertThat(scene.last(council).tally().cast()).isEqualTo(1);
         assertThat(scene.trail(council)).contains("council.recusal-claimed", "council.recusal-dismissed");
-        assertThatThrownBy(() -> rule(council, 0, claim, true)).isInstanceOf(StateMoved.class);
+        assertThatThrownBy(() -> rule(council, 0, claim, true)).isInstanceOf(StateConflict.class);
     }
 
     @Test
@@ -156,14 +156,14 @@ class RecusalTest {
         UUID stranger = scene.person("stranger", null);
         assertThatThrownBy(() -> scene.run(stranger, () -> councils.claim(round, seat, "Porque sí")))
                 .isInstanceOf(NotFound.class);
-        assertThatThrownBy(() -> claim(council, 2, 2)).isInstanceOf(StateMoved.class);
+        assertThatThrownBy(() -> claim(council, 2, 2)).isInstanceOf(StateConflict.class);
         assertThatThrownBy(
                         () -> scene.run(council.chair(), () -> councils.claim(round, UUID.randomUUID(), "Porque sí")))
                 .isInstanceOf(NotFound.class);
         claim(council, 1, 2);
-        assertThatThrownBy(() -> claim(council, 3, 2)).isInstanceOf(StateMoved.class);
+        assertThatThrownBy(() -> claim(council, 3, 2)).isInstanceOf(StateConflict.class);
         scene.run(council.members().get(3), () -> councils.recuse(round, "Impedimento"));
-        assertThatThrownBy(() -> claim(council, 1, 3)).isInstanceOf(StateMoved.class);
+        assertThatThrownBy(() -> claim(council, 1, 3)).isInstanceOf(StateConflict.class);
         assertThatThrownBy(() -> claim(council, 3, 1)).isInstanceOf(NotAllowed.class);
     }
 
@@ -190,7 +190,7 @@ class RecusalTest {
     @Test
     void in_a_body_of_two_nobody_is_left_who_could_rule() {
         Before council = scene.council(2);
-        assertThatThrownBy(() -> claim(council, 0, 1)).isInstanceOf(StateMoved.class);
+        assertThatThrownBy(() -> claim(council, 0, 1)).isInstanceOf(StateConflict.class);
     }
 
     @Test
@@ -201,7 +201,7 @@ class RecusalTest {
                 council.members().get(2),
                 () -> councils.recuse(scene.last(council).id(), "Es cierto"));
         assertThat(seat(council, 2).recusal().kind()).isEqualTo(RecusalKind.DECLARED);
-        assertThatThrownBy(() -> rule(council, 0, claim, true)).isInstanceOf(StateMoved.class);
+        assertThatThrownBy(() -> rule(council, 0, claim, true)).isInstanceOf(StateConflict.class);
     }
 
     @Test

@@ -26,7 +26,7 @@ import org.hito.initiative.InitiativeStatus;
 import org.hito.platform.MovableClock;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.testing.CouncilCommands;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
@@ -101,7 +101,7 @@ class RoundLifeTest {
         assertThat(scene.last(council).end().outcome()).isEqualTo(Outcome.APPROVED);
         assertThat(scene.state(council)).isEqualTo("COMPLETED");
         assertThat(scene.trail(council)).contains("council.ballot-changed", "council.round-closed");
-        assertThatThrownBy(() -> scene.vote(council, 2, REJECT)).isInstanceOf(StateMoved.class);
+        assertThatThrownBy(() -> scene.vote(council, 2, REJECT)).isInstanceOf(StateConflict.class);
     }
 
     @Test
@@ -182,7 +182,7 @@ class RoundLifeTest {
         scene.vote(council, 0, APPROVE);
         scene.vote(council, 1, REJECT);
         clock.moveTo(scene.last(council).deadline().plus(Duration.ofSeconds(2)));
-        assertThatThrownBy(() -> scene.vote(council, 2, APPROVE)).isInstanceOf(StateMoved.class);
+        assertThatThrownBy(() -> scene.vote(council, 2, APPROVE)).isInstanceOf(StateConflict.class);
         runDueTimer();
         Round round = scene.last(council);
         assertThat(round.end().by()).isEqualTo(EndedBy.DEADLINE);
@@ -233,12 +233,12 @@ class RoundLifeTest {
         scene.run(council.chair(), () -> councils.adjourn(first, "Falta un estudio", null));
         assertThat(scene.last(council).end().status()).isEqualTo(RoundStatus.HELD);
         assertThat(scene.openTasks(council)).isZero();
-        assertThatThrownBy(() -> scene.vote(council, 1, REJECT)).isInstanceOf(StateMoved.class);
+        assertThatThrownBy(() -> scene.vote(council, 1, REJECT)).isInstanceOf(StateConflict.class);
         scene.run(council.chair(), () -> councils.resume(first));
         assertThat(scene.last(council).number()).isEqualTo(2);
         assertThat(scene.openTasks(council)).isEqualTo(3);
         assertThatThrownBy(() -> scene.run(council.chair(), () -> councils.resume(first)))
-                .isInstanceOf(StateMoved.class);
+                .isInstanceOf(StateConflict.class);
         assertThat(scene.trail(council)).contains("council.round-adjourned", "council.round-resumed");
     }
 
@@ -340,11 +340,11 @@ class RoundLifeTest {
     void votes_rest_while_the_initiative_is_on_hold() {
         Before council = scene.council(3);
         scene.status(council.initiative(), InitiativeStatus.ON_HOLD);
-        assertThatThrownBy(() -> scene.vote(council, 1, APPROVE)).isInstanceOf(StateMoved.class);
+        assertThatThrownBy(() -> scene.vote(council, 1, APPROVE)).isInstanceOf(StateConflict.class);
         assertThatThrownBy(() -> scene.run(
                         council.chair(),
                         () -> councils.close(scene.last(council).id(), null)))
-                .isInstanceOf(StateMoved.class);
+                .isInstanceOf(StateConflict.class);
         assertThat(scene.last(council).tally().cast()).isZero();
     }
 
@@ -387,7 +387,7 @@ class RoundLifeTest {
         scene.vote(council, 1, APPROVE);
         scene.tell(new InitiativeClosed(council.initiative()));
         assertThat(scene.last(council).end().status()).isEqualTo(RoundStatus.WITHDRAWN);
-        assertThatThrownBy(() -> scene.vote(council, 2, APPROVE)).isInstanceOf(StateMoved.class);
+        assertThatThrownBy(() -> scene.vote(council, 2, APPROVE)).isInstanceOf(StateConflict.class);
     }
 
     @Test

@@ -19,7 +19,7 @@ import org.hito.council.rule.Outcome;
 import org.hito.council.rule.Rules;
 import org.hito.council.rule.Vote;
 import org.hito.platform.NotAllowed;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.testing.CouncilCommands;
 import org.hito.testing.HitoTest;
 import org.hito.workflow.task.CompleteTask;
@@ -60,7 +60,7 @@ class RoundRaceTest {
         List<Throwable> refused = race(council.members().stream()
                 .<Runnable>map(member -> () -> scene.run(member, () -> castBallot.execute(round, said(Vote.APPROVE))))
                 .toList());
-        assertThat(refused).hasSize(4).allMatch(StateMoved.class::isInstance);
+        assertThat(refused).hasSize(4).allMatch(StateConflict.class::isInstance);
         closedOnceWithFive(council);
     }
 
@@ -73,7 +73,7 @@ class RoundRaceTest {
                         () -> completeTask.execute(
                                 taskOf(council), json.createObjectNode().put("vote", "APPROVE"))))
                 .toList());
-        assertThat(refused).hasSize(4).allMatch(StateMoved.class::isInstance);
+        assertThat(refused).hasSize(4).allMatch(StateConflict.class::isInstance);
         closedOnceWithFive(council);
     }
 
@@ -126,7 +126,7 @@ class RoundRaceTest {
         List<Throwable> refused = race(List.of(
                 () -> scene.vote(council, 4, Vote.REJECT),
                 () -> scene.run(substitute, () -> castBallot.execute(round, said(Vote.APPROVE)))));
-        assertThat(refused).hasSize(1).allMatch(StateMoved.class::isInstance);
+        assertThat(refused).hasSize(1).allMatch(StateConflict.class::isInstance);
         assertThat(scene.last(council).tally().cast()).isEqualTo(1);
         assertThat(scene.openTasks(council)).isEqualTo(4);
         whole(council);
@@ -147,7 +147,7 @@ class RoundRaceTest {
         }
         writers.add(() -> scene.run(council.members().get(7), () -> councils.recuse(round, "Impedimento")));
         writers.add(() -> scene.run(council.chair(), () -> councils.rule(round, claim, true, "Así es")));
-        assertThat(race(writers)).hasSizeLessThan(writers.size()).hasOnlyElementsOfType(StateMoved.class);
+        assertThat(race(writers)).hasSizeLessThan(writers.size()).hasOnlyElementsOfType(StateConflict.class);
         Round closed = scene.last(council);
         assertThat(closed.number()).isEqualTo(1);
         assertThat(closed.end().outcome()).isEqualTo(Outcome.APPROVED);
@@ -188,7 +188,7 @@ class RoundRaceTest {
     private String taskOf(Before council) {
         return myTasks.page(council.initiative(), MyTasks.Scope.BOTH, null, 5).items().stream()
                 .findFirst()
-                .orElseThrow(() -> new StateMoved("problem.task-done"))
+                .orElseThrow(() -> new StateConflict("problem.task-done"))
                 .id();
     }
 

@@ -23,7 +23,7 @@ import org.hito.council.rule.Rules;
 import org.hito.council.rule.Vote;
 import org.hito.council.session.SessionClient;
 import org.hito.platform.MovableClock;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
@@ -236,7 +236,7 @@ class SecretBallotTest {
         Files.delete(key(round));
         assertThatThrownBy(() -> scene.vote(council, 2, Vote.APPROVE))
                 .as("the key may lie on another server")
-                .isInstanceOf(StateMoved.class)
+                .isInstanceOf(StateConflict.class)
                 .hasMessageContaining("problem.secret-key-elsewhere");
         Files.write(key(round), new byte[right.length]);
         scene.vote(council, 2, Vote.APPROVE);

@@ -19,7 +19,7 @@ import org.hito.council.round.RollSeat;
 import org.hito.council.rule.RuleMessage;
 import org.hito.council.rule.RulePack;
 import org.hito.council.rule.Tally;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -65,7 +65,7 @@ class AttendanceTest {
     @Test
     void a_written_vote_has_no_attendance() {
         Before council = scene.council(3);
-        assertThatThrownBy(() -> note(council.item(), Set.of())).isInstanceOf(StateMoved.class);
+        assertThatThrownBy(() -> note(council.item(), Set.of())).isInstanceOf(StateConflict.class);
     }
 
     private UUID inSession(Before council) {

@@ -27,7 +27,7 @@ import org.hito.council.rule.Rules;
 import org.hito.council.rule.Vote;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.MovableClock;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.testing.CouncilCommands;
 import org.hito.testing.HitoTest;
 import org.hito.workflow.task.Notices;
@@ -256,13 +256,13 @@ class SessionEdgeTest {
                 () -> scene.run(
                         council.chair(),
                         () -> runner.run(OpenPoint.class, Target.of(session).with("number", 2), SessionTextRequest.NONE))));
-        assertThat(opening).singleElement().isInstanceOf(StateMoved.class);
+        assertThat(opening).singleElement().isInstanceOf(StateConflict.class);
         List<Throwable> closing = race(List.of(
                 () -> scene.run(
                         council.chair(), () -> runner.run(CloseSession.class, Target.of(session), SessionTextRequest.NONE)),
                 () -> scene.run(
                         council.chair(), () -> runner.run(CloseSession.class, Target.of(session), SessionTextRequest.NONE))));
-        assertThat(closing).singleElement().isInstanceOf(StateMoved.class);
+        assertThat(closing).singleElement().isInstanceOf(StateConflict.class);
         assertThat(client.auditLogOf(council.body())).containsOnlyOnce("council.session-closed");
     }
 
@@ -280,7 +280,7 @@ class SessionEdgeTest {
                 () -> scene.run(
                         council.chair(), () -> runner.run(CloseSession.class, Target.of(session), SessionTextRequest.NONE))));
 
-        assertThat(refused).hasSizeLessThan(2).hasOnlyElementsOfType(StateMoved.class);
+        assertThat(refused).hasSizeLessThan(2).hasOnlyElementsOfType(StateConflict.class);
         String closed = client.ok(secretary, get(path), null);
         assertThat(JsonPath.<String>read(closed, "$.status")).isEqualTo("CLOSED");
         assertThat(JsonPath.<String>read(closed, "$.agenda[1].status"))
@@ -304,7 +304,7 @@ class SessionEdgeTest {
                 () -> scene.run(
                         council.chair(), () -> runner.run(CloseSession.class, Target.of(session), SessionTextRequest.NONE))));
 
-        assertThat(refused).hasSizeLessThan(2).hasOnlyElementsOfType(StateMoved.class);
+        assertThat(refused).hasSizeLessThan(2).hasOnlyElementsOfType(StateConflict.class);
         boolean counted = scene.rounds(council).stream()
                 .filter(it -> it.id().equals(round))
                 .findFirst()

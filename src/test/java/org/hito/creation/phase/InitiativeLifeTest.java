@@ -30,7 +30,7 @@ import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.MilestoneStatus;
 import org.hito.initiative.Phase;
 import org.hito.platform.MovableClock;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.testing.HitoTest;
 import org.hito.workflow.engine.Models;
 import org.hito.workflow.engine.Processes;
@@ -256,7 +256,7 @@ class InitiativeLifeTest {
                         stage,
                         () -> commands.run(
                                 HoldInitiative.class, Target.of(stage.initiative()), ReasonAndDateRequest.of("Otra vez", null))))
-                .isInstanceOf(StateMoved.class);
+                .isInstanceOf(StateConflict.class);
         act(
                 stage,
                 () -> commands.run(

@@ -19,7 +19,7 @@ import org.hito.initiative.Initiatives;
 import org.hito.initiative.Milestone;
 import org.hito.initiative.MilestoneStatus;
 import org.hito.initiative.Phase;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -68,12 +68,12 @@ class ReopeningTest {
         assertThat(scene.initiative(stage).phase()).isEqualTo(Phase.STRATEGY);
         assertThat(frozen.find(stage.initiative(), Phase.MOBILISATION, 2)).isPresent();
         scene.work(stage);
-        assertThatThrownBy(() -> submit(stage)).isInstanceOf(StateMoved.class);
+        assertThatThrownBy(() -> submit(stage)).isInstanceOf(StateConflict.class);
 
         scene.council(stage, Vote.RETURN);
         assertThat(milestone(stage).status()).isEqualTo(MilestoneStatus.RETURNED);
         assertThat(scene.waiting(stage)).contains("answer-lapse");
-        assertThatThrownBy(() -> submit(stage)).isInstanceOf(StateMoved.class);
+        assertThatThrownBy(() -> submit(stage)).isInstanceOf(StateConflict.class);
 
         scene.workOn(stage, "answer-lapse");
         assertThat(milestone(stage).round()).isEqualTo(3);

@@ -27,7 +27,7 @@ import org.hito.identity.Tokens;
 import org.hito.organisation.merge.OrganisationMerger;
 import org.hito.organisation.register.ActorKind;
 import org.hito.platform.BadInput;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.Community;
@@ -90,7 +90,7 @@ class AdviserFirmsTest {
 
         for (String stranger : List.of("Universidad del Valle", "Empresa de otra región")) {
             assertThatThrownBy(() -> seat(admin, body, stranger))
-                    .isInstanceOf(StateMoved.class)
+                    .isInstanceOf(StateConflict.class)
                     .hasMessageContaining("problem.adviser-of-no-firm");
             String page = perform(
                     302,
@@ -163,7 +163,7 @@ class AdviserFirmsTest {
         seat(admin, body, "Energías del Nus S.A.");
 
         assertThatThrownBy(() -> seat(admin, body, "ENERGIAS DEL NUS SA"))
-                .isInstanceOf(StateMoved.class)
+                .isInstanceOf(StateConflict.class)
                 .hasMessageContaining("problem.institution-has-seat");
     }
 
@@ -246,7 +246,7 @@ class AdviserFirmsTest {
         UUID seat = seat(admin, body, before);
 
         assertThatThrownBy(() -> seat(admin, body, today))
-                .isInstanceOf(StateMoved.class)
+                .isInstanceOf(StateConflict.class)
                 .hasMessageContaining("problem.institution-has-seat");
         assertThat(scene.as(admin, () -> firms.firmsWithoutSeat(bodies.get(body), bodies.seats(body))))
                 .doesNotContain(today, before);
@@ -256,7 +256,7 @@ class AdviserFirmsTest {
                 .as("a seat is for the firm, not for its name")
                 .isEmpty();
         assertThatThrownBy(() -> seat(admin, body, "Confecciones " + mark))
-                .isInstanceOf(StateMoved.class)
+                .isInstanceOf(StateConflict.class)
                 .hasMessageContaining("problem.institution-has-seat");
         assertThat(bodies.seats(body)).extracting(Seat::id).containsExactly(seat);
     }

@@ -20,7 +20,7 @@ import org.hito.identity.PersonView;
 import org.hito.organisation.contact.ConsentWay;
 import org.hito.organisation.contact.ContactPurpose;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.SearchWords;
+import org.hito.platform.SearchPatterns;
 import org.hito.platform.TaxId;
 import org.hito.testing.Answer;
 import org.hito.testing.Api;
@@ -130,7 +130,7 @@ class GlobalSearchIT {
     void findsARecordWhateverTheCaseAndAccents(String type, String table, String column) throws Exception {
         Map<String, Object> row =
                 jdbc.queryForMap("SELECT id::text, %s AS text FROM %s ORDER BY 2, 1 LIMIT 1".formatted(column, table));
-        String typed = SearchWords.plain((String) row.get("text")).toUpperCase(Locale.ROOT);
+        String typed = SearchPatterns.plain((String) row.get("text")).toUpperCase(Locale.ROOT);
 
         assertThat(ids("auditor", typed, type)).contains((String) row.get("id"));
     }

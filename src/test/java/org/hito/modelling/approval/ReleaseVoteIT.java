@@ -26,7 +26,7 @@ import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationScene;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ReleaseStatus;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.testing.Answer;
 import org.hito.testing.Community;
 import org.hito.testing.ReleaseTestBase;
@@ -86,7 +86,7 @@ class ReleaseVoteIT extends ReleaseTestBase {
         assertThat(page(chair, release.path() + "/changes"))
                 .contains("Definir la visión", "Acordar la visión", "data-note=\"UserTask_DefineVision\"");
         assertThatThrownBy(() -> releases.save(release.id(), release.revision(), Map.of(), Set.of(PHASE)))
-                .isInstanceOf(StateMoved.class);
+                .isInstanceOf(StateConflict.class);
         send(409, admin, release.path() + "/submit", null);
         send(409, admin, release.path() + "/activate", null);
 

@@ -24,7 +24,7 @@ import org.hito.identity.PeopleRegister;
 import org.hito.initiative.DirectorHandover;
 import org.hito.initiative.Phase;
 import org.hito.organisation.register.ActorKind;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.testing.Community;
 import org.hito.testing.HitoTest;
 import org.hito.workflow.task.Awaited;
@@ -127,7 +127,7 @@ class FoundingTest {
                             ReopenFounding.class, Target.of(stage.initiative()).with("thing", Founded.ADVISERS));
                     return stage;
                 }))
-                .isInstanceOf(StateMoved.class);
+                .isInstanceOf(StateConflict.class);
 
         scene.as(stage.director(), () -> {
             commands.run(HoldInitiative.class, Target.of(stage.initiative()), ReasonAndDateRequest.of("Falta quien pague", null));

@@ -17,7 +17,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.hito.audit.AuditStream;
 import org.hito.audit.AuditLogVerifier;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 import org.hito.platform.TaxId;
 import org.hito.spreadsheet.file.SheetReader;
 import org.hito.spreadsheet.table.Sheet;
@@ -436,7 +436,7 @@ class OrganisationImportTest {
                 INSERT INTO organisation (id, name, name_key, kind, merged_into) SELECT gen_random_uuid(), :name, :key, 'FIRM', id FROM kept
                 """)
                 .param("name", name)
-                .param("key", PlainName.of(name))
+                .param("key", NameNormaliser.of(name))
                 .update();
 
         String read = bring(

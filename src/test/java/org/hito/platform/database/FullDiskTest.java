@@ -21,24 +21,24 @@ class FullDiskTest {
     @Test
     void aDatabaseThatStoppedGoesOnWhenThereIsRoom(@TempDir Path folder, CapturedOutput output) throws Exception {
         try (EmbeddedDatabase database = EmbeddedDatabase.open(folder)) {
-            DatabaseWatch watch = new DatabaseWatch(new DiskRoom(folder, DataSize.ofGigabytes(1), free::get), database);
-            watch.look();
+            DatabaseWatchdog watch = new DatabaseWatchdog(new DiskSpace(folder, DataSize.ofGigabytes(1), free::get), database);
+            watch.check();
             assertThat(output).doesNotContain("free");
 
             free.set(DataSize.ofMegabytes(300).toBytes());
-            watch.look();
-            watch.look();
+            watch.check();
+            watch.check();
             assertThat(output).containsOnlyOnce("Only 300 MB are free on the disk of " + folder);
 
             free.set(0);
             new PostgresServer(programs(folder), folder.resolve("postgres"), EmbeddedDatabase.SETTINGS).stop();
-            watch.look();
-            watch.look();
+            watch.check();
+            watch.check();
             assertThat(database.listens()).isFalse();
             assertThat(output).containsOnlyOnce("The disk is full and the database has stopped");
 
             free.set(DataSize.ofGigabytes(5).toBytes());
-            watch.look();
+            watch.check();
             try (Connection back = database.connect(EmbeddedDatabase.OWNER, EmbeddedDatabase.DATABASE)) {
                 assertThat(back.isValid(5)).isTrue();
             }

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.flywaydb.core.Flyway;
 import org.hito.platform.backup.BackupFile;
-import org.hito.platform.backup.BackupPlace;
+import org.hito.platform.backup.BackupFolder;
 import org.hito.platform.backup.OwnedDatabase;
 import org.hito.platform.startup.StartupRefused;
 import org.hito.testing.TestPostgres;
@@ -64,7 +64,7 @@ class SchemaUpgradeTest {
     private void upgrade() {
         OwnedDatabase owned =
                 new OwnedDatabase(database.url(), database.owner(), database.ownerPassword(), database.application());
-        new SchemaUpgrade(owned, folder, new BackupPlace(folder.resolve("backups")), true)
+        new SchemaUpgrade(owned, folder, new BackupFolder(folder.resolve("backups")), true)
                 .migrate(Flyway.configure()
                         .dataSource(database.url(), database.owner(), database.ownerPassword())
                         .javaMigrations(new EngineTables(), new MomentsInUtc(List.of(ZoneOffset.UTC)))

@@ -40,11 +40,11 @@ class LogLineTest {
 
     @Test
     void aLineHasItsDayInTheZoneOfTheCommunityAndThePerson() {
-        LoggedPerson.is("directora");
+        UserLogContext.put("directora");
         try {
             assertThat(line()).startsWith("2026-12-31 22:04:05-05:00 WARN  directora El disco se llena");
         } finally {
-            LoggedPerson.nobody();
+            UserLogContext.clear();
         }
         assertThat(line()).startsWith("2026-12-31 22:04:05-05:00 WARN  - El disco se llena");
     }

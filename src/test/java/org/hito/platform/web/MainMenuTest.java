@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.hito.identity.Role;
-import org.hito.platform.FramePerson;
+import org.hito.platform.LayoutUserProvider;
 import org.hito.platform.MenuEntry;
 import org.hito.platform.MenuSection;
 import org.junit.jupiter.api.Test;
@@ -48,11 +48,11 @@ class MainMenuTest {
     @Test
     void guestsAndAnonymousVisitorsHaveNoMenu() {
         assertThat(new MainMenu(ENTRIES, null, "/").sections()).isEmpty();
-        assertThat(new MainMenu(ENTRIES, new FramePerson.Person("Ana", List.of("FIRM"), true), "/").sections())
+        assertThat(new MainMenu(ENTRIES, new LayoutUserProvider.Person("Ana", List.of("FIRM"), true), "/").sections())
                 .isEmpty();
     }
 
     private static MainMenu menu(String role, String path) {
-        return new MainMenu(ENTRIES, new FramePerson.Person("Ana", List.of(role), false), path);
+        return new MainMenu(ENTRIES, new LayoutUserProvider.Person("Ana", List.of(role), false), path);
     }
 }

@@ -12,7 +12,7 @@ import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
 
 import java.sql.SQLException;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
@@ -159,24 +159,24 @@ class ProblemTest {
 
     @Test
     void conflictsAreConflictsHoweverTheyShow() {
-        assertThat(Problems.of(new OptimisticLockingFailureException("x"))
+        assertThat(ProblemMapper.of(new OptimisticLockingFailureException("x"))
                         .status()
                         .value())
                 .isEqualTo(409);
-        assertThat(Problems.of(new DuplicateKeyException("x")).status().value()).isEqualTo(409);
-        assertThat(Problems.of(new org.camunda.bpm.engine.OptimisticLockingException("x"))
+        assertThat(ProblemMapper.of(new DuplicateKeyException("x")).status().value()).isEqualTo(409);
+        assertThat(ProblemMapper.of(new org.camunda.bpm.engine.OptimisticLockingException("x"))
                         .status()
                         .value())
                 .isEqualTo(409);
-        assertThat(Problems.of(new IllegalStateException(new StateMoved("problem.state-moved")))
+        assertThat(ProblemMapper.of(new IllegalStateException(new StateConflict("problem.state-moved")))
                         .status()
                         .value())
                 .isEqualTo(409);
-        assertThat(Problems.of(new DataIntegrityViolationException("x", new SQLException("nul", "22021")))
+        assertThat(ProblemMapper.of(new DataIntegrityViolationException("x", new SQLException("nul", "22021")))
                         .status()
                         .value())
                 .isEqualTo(400);
-        assertThat(Problems.of(new IllegalStateException("x")).status().value()).isEqualTo(500);
-        assertThat(Problems.of(new StackOverflowError()).status().value()).isEqualTo(400);
+        assertThat(ProblemMapper.of(new IllegalStateException("x")).status().value()).isEqualTo(500);
+        assertThat(ProblemMapper.of(new StackOverflowError()).status().value()).isEqualTo(400);
     }
 }

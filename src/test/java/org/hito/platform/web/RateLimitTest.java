@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.bucket4j.TimeMeter;
 import java.time.Duration;
 import java.util.stream.IntStream;
-import org.hito.platform.TooMany;
+import org.hito.platform.TooManyRequests;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -68,7 +68,7 @@ class RateLimitTest {
     private static void assertMustWait(RateLimit limit, String caller, long seconds) {
         assertThatThrownBy(() -> limit.consume(caller))
                 .isInstanceOfSatisfying(
-                        TooMany.class, it -> assertThat(it.retryAfter()).isEqualTo(seconds));
+                        TooManyRequests.class, it -> assertThat(it.retryAfter()).isEqualTo(seconds));
     }
 
     private RateLimit perMinute(int allowance) {

@@ -58,7 +58,7 @@ class RateLimitsIT {
     MovableClock clock;
 
     @Autowired
-    RefusalFloods floods;
+    RejectionThrottle floods;
 
     @Autowired
     Assets assets;
@@ -137,7 +137,7 @@ class RateLimitsIT {
         }
         assertThat(refusals("flooder")).hasSize(3);
 
-        clock.advance(RefusalCounts.WINDOW);
+        clock.advance(RejectionCounts.WINDOW);
         floods.summariseExpired();
 
         assertThat(refusals("flooder"))

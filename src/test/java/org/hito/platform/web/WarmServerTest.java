@@ -20,6 +20,6 @@ class WarmServerTest {
         TomcatWebServer server = (TomcatWebServer) ((WebServerApplicationContext) context).getWebServer();
 
         assertThat(server.getTomcat().getConnector().getProtocolHandler().getExecutor())
-                .isInstanceOf(WarmThreads.class);
+                .isInstanceOf(LifoRequestExecutor.class);
     }
 }

@@ -9,7 +9,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.project.register.BudgetPart.Purpose;
 import org.hito.project.register.Deliverable.Progress;
 import org.hito.project.register.Deliverable.Status;
@@ -85,7 +85,7 @@ class ProjectTest {
         Project project = proposed();
 
         assertThatThrownBy(() -> project.decide(GateOutcome.GO, null, false, NOW))
-                .isInstanceOf(StateMoved.class)
+                .isInstanceOf(StateConflict.class)
                 .hasMessage("problem.must-meet-open");
         assertThat(project.budget().released()).isZero();
     }

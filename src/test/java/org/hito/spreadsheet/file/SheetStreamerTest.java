@@ -13,7 +13,7 @@ import java.util.Random;
 import org.dhatim.fastexcel.VisibilityState;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 import org.hito.platform.ProblemException;
 import org.hito.spreadsheet.table.Sheet;
 import org.junit.jupiter.api.Test;
@@ -119,7 +119,7 @@ class SheetStreamerTest {
                 if (headings.contains("nit")) {
                     rows.add(row.cell(headings.indexOf("nit")) + "=" + row.cell(headings.indexOf("camara")));
                 } else {
-                    headings = row.cells().stream().map(PlainName::of).toList();
+                    headings = row.cells().stream().map(NameNormaliser::of).toList();
                 }
             }
 

@@ -8,12 +8,12 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.Supplier;
 import org.hito.identity.erasure.DataErased;
-import org.hito.platform.Actor;
+import org.hito.platform.ActingUser;
 import org.hito.platform.BadInput;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.ImportField;
 import org.hito.spreadsheet.mapping.ImportSchema;
@@ -45,7 +45,7 @@ class ImportsTest {
     ImportProgress progress;
 
     @Autowired
-    CurrentActor actor;
+    CurrentUser currentUser;
 
     @Autowired
     As as;
@@ -119,12 +119,12 @@ class ImportsTest {
     @Test
     void onlyTheOwnerOpensAnUploadAndOnlyWhilePermitted() {
         UUID id = id(upload("price\n7"));
-        Actor other = Actor.person(as.view("professional").id());
+        ActingUser other = ActingUser.person(as.view("professional").id());
 
-        assertThatThrownBy(() -> actor.as(other, () -> imports.open(prices, id)))
+        assertThatThrownBy(() -> currentUser.as(other, () -> imports.open(prices, id)))
                 .isInstanceOf(NotFound.class);
-        assertThat(actor.as(other, () -> store.summary(id))).isEmpty();
-        assertThat(actor.as(other, () -> store.delete(id))).isFalse();
+        assertThat(currentUser.as(other, () -> store.summary(id))).isEmpty();
+        assertThat(currentUser.as(other, () -> store.delete(id))).isFalse();
         assertThatThrownBy(() -> asOwner(() -> imports.open(new Prices(), id))).isInstanceOf(NotFound.class);
         prices.allowed = false;
         assertThatThrownBy(() -> open(id)).isInstanceOf(NotAllowed.class);
@@ -166,7 +166,7 @@ class ImportsTest {
             task.advance(50);
             asOwner(() -> progress.track("parallel.csv")).close();
 
-            assertThatThrownBy(() -> upload("price\n7")).isInstanceOf(StateMoved.class);
+            assertThatThrownBy(() -> upload("price\n7")).isInstanceOf(StateConflict.class);
             assertThat(asOwner(progress::mine).orElseThrow().percent()).isEqualTo(25);
         }
     }
@@ -189,7 +189,7 @@ class ImportsTest {
     }
 
     private <T> T asOwner(Supplier<T> work) {
-        return actor.as(Actor.person(as.view("director").id()), work);
+        return currentUser.as(ActingUser.person(as.view("director").id()), work);
     }
 
     private static UUID id(String path) {

@@ -17,7 +17,7 @@ import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.RuntimeService;
 import org.hito.creation.phase.CreationScene;
 import org.hito.platform.startup.StartupRefused;
-import org.hito.platform.web.AllTexts;
+import org.hito.platform.web.SearchableMessageSource;
 import org.hito.testing.ReleaseTestBase;
 import org.hito.workflow.region.ModelFault;
 import org.hito.workflow.region.RegionModels;
@@ -49,7 +49,7 @@ class RegionModelsIT extends ReleaseTestBase {
     DeployedForms forms;
 
     @Autowired
-    AllTexts texts;
+    SearchableMessageSource texts;
 
     @Test
     void survivesThreeNewJarsAndWorkUnderWayKeepsItsModel() {

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import org.camunda.bpm.engine.RepositoryService;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ReleaseStatus;
-import org.hito.platform.web.AllTexts;
+import org.hito.platform.web.SearchableMessageSource;
 import org.hito.testing.ReleaseTestBase;
 import org.hito.workflow.assignment.Assignees;
 import org.hito.workflow.region.RegionModels;
@@ -93,7 +93,7 @@ class ReleaseAtStartIT extends ReleaseTestBase {
     @Test
     void anotherInstancePicksUpTextsAndProblems(
             @Autowired RepositoryService repository, @Autowired Assignees assignees) {
-        AllTexts texts = new AllTexts();
+        SearchableMessageSource texts = new SearchableMessageSource();
         ActiveRegion other = new ActiveRegion(
                 deployments, new DeployedTexts(repository, texts), texts, new ModelChecks(), assignees);
         other.poll();

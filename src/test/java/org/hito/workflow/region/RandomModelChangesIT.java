@@ -25,7 +25,7 @@ import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.form.FormInvalid;
 import org.hito.form.FormOption;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.project.proposal.ProposeProjectStart;
 import org.hito.project.register.Projects;
 import org.hito.testing.Depth;
@@ -321,7 +321,7 @@ class RandomModelChangesIT extends ReleaseTestBase {
             Answer answer = new Answer(random.nextBoolean(), random.nextInt(11), pick(List.of("LOW", "HIGH")));
             try {
                 creation.work(stage, view, data -> fill(task, answer, data));
-            } catch (StateMoved rejected) {
+            } catch (StateConflict rejected) {
                 assertThat(rejected).hasMessage("problem.migration.catch-up-first");
                 assertThat(before).anyMatch(OpenTask::catchUp);
                 return;

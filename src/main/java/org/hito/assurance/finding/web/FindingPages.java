@@ -14,7 +14,7 @@ import org.hito.command.Commands;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
-import org.hito.platform.PastMoment;
+import org.hito.platform.AsOfTime;
 import org.hito.platform.list.Lists;
 import org.hito.platform.list.RecordList;
 import org.hito.workflow.task.MyTasks;
@@ -99,7 +99,7 @@ class FindingPages {
         model.addAttribute("tasks", tasks.about(it.id().toString()));
         boolean audits = people.current().has(Role.AUDITOR);
         model.addAttribute("audits", audits);
-        boolean today = PastMoment.read() == null;
+        boolean today = AsOfTime.read() == null;
         model.addAttribute("others", commands.permits(ReassignFinding.class, it) ? handOn.others(it) : List.of());
         model.addAttribute("until", handOn.due(it));
         model.addAttribute("reviews", commands.permits(TakeReview.class, it));

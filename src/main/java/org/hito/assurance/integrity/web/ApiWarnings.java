@@ -8,8 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.hito.audit.record.KnownDifferences;
-import org.hito.platform.CurrentActor;
-import org.hito.platform.web.Paths;
+import org.hito.platform.CurrentUser;
+import org.hito.platform.web.RequestPaths;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.MethodParameter;
 import org.springframework.http.HttpMethod;
@@ -37,12 +37,12 @@ class ApiWarnings implements ResponseBodyAdvice<Object> {
     private static final Pattern BELOW_RECORD = Pattern.compile("(/[^/]+/[0-9a-f-]{36})/.+");
 
     private final KnownDifferences known;
-    private final CurrentActor actor;
+    private final CurrentUser currentUser;
     private final JsonMapper json;
 
-    ApiWarnings(KnownDifferences known, CurrentActor actor, JsonMapper json) {
+    ApiWarnings(KnownDifferences known, CurrentUser currentUser, JsonMapper json) {
         this.known = known;
-        this.actor = actor;
+        this.currentUser = currentUser;
         this.json = json;
     }
 
@@ -62,11 +62,11 @@ class ApiWarnings implements ResponseBodyAdvice<Object> {
         if (!(body instanceof Record || body instanceof List || body instanceof ObjectNode)
                 || known.current().isEmpty()
                 || !HttpMethod.GET.equals(request.getMethod())
-                || actor.get().person() == null
+                || currentUser.get().person() == null
                 || !(request instanceof ServletServerHttpRequest servlet)) {
             return body;
         }
-        String path = Paths.asked(servlet.getServletRequest());
+        String path = RequestPaths.of(servlet.getServletRequest());
         return path.startsWith(API + "/") ? withWarnings(body, page(path)) : body;
     }
 

@@ -16,9 +16,9 @@ import org.hito.audit.AuditReadFilter;
 import org.hito.audit.AuditReadFilter.Export;
 import org.hito.identity.People;
 import org.hito.identity.Role;
-import org.hito.platform.Actor;
-import org.hito.platform.CurrentActor;
-import org.hito.platform.web.Paths;
+import org.hito.platform.ActingUser;
+import org.hito.platform.CurrentUser;
+import org.hito.platform.web.RequestPaths;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.ContentDisposition;
 import org.springframework.http.HttpHeaders;
@@ -48,13 +48,13 @@ class AccessLog {
     private final Map<Fragment, Instant> loggedFragments = new ConcurrentHashMap<>();
 
     private final AuditReadFilter auditLog;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final People people;
     private final Clock clock;
 
-    AccessLog(AuditReadFilter auditLog, CurrentActor currentActor, People people, Clock clock) {
+    AccessLog(AuditReadFilter auditLog, CurrentUser currentUser, People people, Clock clock) {
         this.auditLog = auditLog;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.people = people;
         this.clock = clock;
     }
@@ -63,7 +63,7 @@ class AccessLog {
     void responding(HttpServletRequest request, HttpServletResponse response) {
         if (response.getStatus() >= HttpServletResponse.SC_MULTIPLE_CHOICES
                 || request.getMethod().equals("HEAD")
-                || currentActor.get().kind() != Actor.Kind.PERSON) {
+                || currentUser.get().kind() != ActingUser.Kind.PERSON) {
             return;
         }
         String type = Objects.requireNonNullElse(response.getContentType(), "").replaceFirst(";.*", "");
@@ -87,7 +87,7 @@ class AccessLog {
         }
         Instant now = clock.instant();
         loggedFragments.values().removeIf(it -> it.plus(SAME_FRAGMENT).isBefore(now));
-        Fragment fragment = new Fragment(currentActor.person(), address);
+        Fragment fragment = new Fragment(currentUser.person(), address);
         if (!loggedFragments.containsKey(fragment)) {
             auditLog.logRead(address);
             loggedFragments.put(fragment, now);
@@ -109,7 +109,7 @@ class AccessLog {
 
     /** Without the secret of a personal link, which would let the readers of the log use that link. */
     private static String address(HttpServletRequest request) {
-        String path = Paths.asked(request);
+        String path = RequestPaths.of(request);
         if (request.getAttribute(HandlerMapping.URI_TEMPLATE_VARIABLES_ATTRIBUTE) instanceof Map<?, ?> variables
                 && variables.get("secret") instanceof String secret) {
             path = path.replace(secret, HIDDEN);

@@ -13,7 +13,7 @@ import org.hito.council.session.SessionAccess;
 import org.hito.platform.Ids;
 import org.hito.platform.past.TodayOnly;
 import org.hito.platform.web.ExpensiveExport;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.springframework.http.ContentDisposition;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
@@ -29,13 +29,13 @@ class PackDownload {
 
     private final SessionAccess access;
     private final MeetingPack pack;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
     private final BriefTexts texts;
 
-    PackDownload(SessionAccess access, MeetingPack pack, Moments moments, BriefTexts texts) {
+    PackDownload(SessionAccess access, MeetingPack pack, DateFormatter dateFormatter, BriefTexts texts) {
         this.access = access;
         this.pack = pack;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
         this.texts = texts;
     }
 
@@ -69,7 +69,7 @@ class PackDownload {
     }
 
     private void send(Session session, HttpServletResponse response) throws IOException {
-        String name = texts.get("pack.title") + " " + moments.date(session.planned()) + ".pdf";
+        String name = texts.get("pack.title") + " " + dateFormatter.date(session.planned()) + ".pdf";
         pack.write(session, pdf -> {
             response.setContentType(MediaType.APPLICATION_PDF_VALUE);
             response.setContentLengthLong(Files.size(pdf));

@@ -10,7 +10,7 @@ import org.hito.council.item.FrozenText;
 import org.hito.council.item.ItemDocument;
 import org.hito.council.round.web.RoundView;
 import org.hito.initiative.Phase;
-import org.hito.platform.PastMoment;
+import org.hito.platform.AsOfTime;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,7 +59,7 @@ public record OpinionView(
     }
 
     public boolean may(String act) {
-        return PastMoment.read() == null && may.contains(act);
+        return AsOfTime.read() == null && may.contains(act);
     }
 
     public long given() {

@@ -23,7 +23,7 @@ import org.hito.identity.PersonView;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.PageOf;
-import org.hito.platform.PastMoment;
+import org.hito.platform.AsOfTime;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -140,7 +140,7 @@ public class OpinionViews implements ApiView<OpinionContext, OpinionView> {
     /** Giving an opinion is a task and not a command, so its entry is added here. */
     private List<String> may(OpinionRequest request, ConsultationViewer reader) {
         List<String> may = new ArrayList<>(commands.may(new OpinionContext(request, reader)));
-        if (PastMoment.read() == null && give.permission(request, reader).isGranted()) {
+        if (AsOfTime.read() == null && give.permission(request, reader).isGranted()) {
             may.add("give");
         }
         return may;

@@ -11,7 +11,7 @@ import org.hito.council.body.ChangeRule;
 import org.hito.platform.AfterRequest;
 import org.hito.platform.BadInput;
 import org.hito.platform.Ids;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.ModelAttribute;
@@ -38,8 +38,8 @@ class RulePage {
         try {
             commands.run(ChangeRule.class, Target.of(body), new ChangeRule.NewRule(typed.rule(), typed.from()));
             return back.notice("council.rule.changed").send(flash);
-        } catch (BadInput | StateMoved rejected) {
-            AfterRequest.told(rejected);
+        } catch (BadInput | StateConflict rejected) {
+            AfterRequest.rememberRejection(rejected);
             return back.notice(messages.getMessage(rejected.messageKey(), rejected.args(), locale), "bad")
                     .with("typedRule", typed)
                     .with(

@@ -8,7 +8,7 @@ import org.hito.council.condition.ConditionStatus;
 import org.hito.council.item.LapseConsequence;
 import org.hito.council.round.web.RoundView;
 import org.hito.initiative.Phase;
-import org.hito.platform.PastMoment;
+import org.hito.platform.AsOfTime;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,6 +55,6 @@ public record ConditionView(
     public record SettledView(@Nullable String by, @Nullable String byName, OffsetDateTime at) {}
 
     public boolean may(String act) {
-        return PastMoment.read() == null && may.contains(act);
+        return AsOfTime.read() == null && may.contains(act);
     }
 }

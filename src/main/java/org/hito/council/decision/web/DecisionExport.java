@@ -14,7 +14,7 @@ import org.hito.platform.BadInput;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.platform.web.Csv;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -61,15 +61,15 @@ class DecisionExport {
     private final DecisionRegister register;
     private final DecisionViews views;
     private final DecisionRegisterPdf sheet;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
     private final MessageSource texts;
 
     DecisionExport(
-            DecisionRegister register, DecisionViews views, DecisionRegisterPdf sheet, Moments moments, MessageSource texts) {
+            DecisionRegister register, DecisionViews views, DecisionRegisterPdf sheet, DateFormatter dateFormatter, MessageSource texts) {
         this.register = register;
         this.views = views;
         this.sheet = sheet;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
         this.texts = texts;
     }
 
@@ -129,7 +129,7 @@ class DecisionExport {
                 review == null ? null : review.date(),
                 it.id(),
                 it.chosen() == null ? null : String.join("; ", it.chosen()),
-                moments.day(it.decidedAt().toInstant()),
+                dateFormatter.day(it.decidedAt().toInstant()),
                 message("status." + it.outcome()),
                 it.phase() == null ? null : message("Phase." + it.phase()),
                 message(it.inSession() ? "council.decision.in-session" : "council.decision.in-writing"),

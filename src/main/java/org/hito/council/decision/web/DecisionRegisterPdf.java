@@ -25,7 +25,7 @@ import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.platform.PdfPrinter;
 import org.hito.platform.PdfSheet;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -55,7 +55,7 @@ class DecisionRegisterPdf {
     private final PdfPrinter printer;
     private final People people;
     private final Bodies bodies;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
     private final MessageSource texts;
     private final Clock clock;
     private final DecisionWarnings warnings;
@@ -66,7 +66,7 @@ class DecisionRegisterPdf {
             PdfPrinter printer,
             People people,
             Bodies bodies,
-            Moments moments,
+            DateFormatter dateFormatter,
             MessageSource texts,
             Clock clock,
             DecisionWarnings warnings) {
@@ -76,7 +76,7 @@ class DecisionRegisterPdf {
         this.printer = printer;
         this.people = people;
         this.bodies = bodies;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
         this.texts = texts;
         this.clock = clock;
     }
@@ -104,7 +104,7 @@ class DecisionRegisterPdf {
         values.put("warned", !warned.isEmpty());
         values.put(
                 "made",
-                message("council.sheet.made", moments.moment(now), people.current().displayName()));
+                message("council.sheet.made", dateFormatter.moment(now), people.current().displayName()));
         values.put("more", next == null ? "" : message("council.sheet.more", found.size()));
         UUID id = UUID.nameUUIDFromBytes((language + " " + now + " " + filter).getBytes(StandardCharsets.UTF_8));
         return printer.print(new PdfSheet("council/decisions-sheet", values, language, id, now));
@@ -117,8 +117,8 @@ class DecisionRegisterPdf {
         add(asked, "outcome", filter.outcome() == null ? null : message("status." + filter.outcome()));
         add(asked, "body", filter.body() == null ? null : body(filter.body()));
         add(asked, "initiative", filter.initiative() == null ? null : initiative(filter.initiative()));
-        add(asked, "from", filter.from() == null ? null : moments.day(filter.from()));
-        add(asked, "to", filter.to() == null ? null : moments.day(filter.to()));
+        add(asked, "from", filter.from() == null ? null : dateFormatter.day(filter.from()));
+        add(asked, "to", filter.to() == null ? null : dateFormatter.day(filter.to()));
         add(asked, "review", filter.review() == null ? null : message("council.decisions.review." + filter.review()));
         return asked;
     }
@@ -156,7 +156,7 @@ class DecisionRegisterPdf {
                         + (it.conditions() == 0
                                 ? ""
                                 : ", " + message("council.decision.conditions", it.conditions(), it.pending())),
-                moments.day(it.decidedAt()),
+                dateFormatter.day(it.decidedAt()),
                 message(it.inSession() ? "council.decision.in-session" : "council.decision.in-writing"),
                 votes(it),
                 note(it),
@@ -193,7 +193,7 @@ class DecisionRegisterPdf {
 
     private String review(Decision.@Nullable Review review) {
         LocalDate due = review == null ? null : review.due();
-        return due == null ? message("council.review.none") : moments.day(due);
+        return due == null ? message("council.review.none") : dateFormatter.day(due);
     }
 
     private String message(String key, Object... values) {

@@ -13,7 +13,7 @@ import org.hito.council.round.web.RoundView;
 import org.hito.council.rule.Outcome;
 import org.hito.council.rule.Vote;
 import org.hito.initiative.Phase;
-import org.hito.platform.PastMoment;
+import org.hito.platform.AsOfTime;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,6 +70,6 @@ public record DecisionView(
             @Nullable LocalDate date, boolean due, String grounds, String by, String byName, OffsetDateTime at) {}
 
     public boolean may(String act) {
-        return PastMoment.read() == null && may.contains(act);
+        return AsOfTime.read() == null && may.contains(act);
     }
 }

@@ -12,7 +12,7 @@ import org.hito.form.FormInvalid;
 import org.hito.platform.AfterRequest;
 import org.hito.platform.BadInput;
 import org.hito.platform.Ids;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -44,8 +44,8 @@ class AttendancePages {
             return back.notice("council.attendance.corrected").send(flash);
         } catch (FormInvalid invalid) {
             error = invalid.errors().get(0).message();
-        } catch (BadInput | StateMoved rejected) {
-            AfterRequest.told(rejected);
+        } catch (BadInput | StateConflict rejected) {
+            AfterRequest.rememberRejection(rejected);
             error = messages.getMessage(rejected.messageKey(), rejected.args(), locale);
         }
         flash.addFlashAttribute("correctedRow", typed.seat() + "-" + typed.stay());

@@ -16,7 +16,7 @@ import org.hito.form.FormInvalid;
 import org.hito.platform.AfterRequest;
 import org.hito.platform.BadInput;
 import org.hito.platform.Ids;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -87,8 +87,8 @@ class DraftPages {
             return back.notice("council.draft.commented").send(flash);
         } catch (FormInvalid invalid) {
             error = invalid.errors().get(0).message();
-        } catch (BadInput | StateMoved rejected) {
-            AfterRequest.told(rejected);
+        } catch (BadInput | StateConflict rejected) {
+            AfterRequest.rememberRejection(rejected);
             error = messages.getMessage(rejected.messageKey(), rejected.args(), locale);
         }
         flash.addFlashAttribute("typedAt", number);

@@ -5,7 +5,7 @@ import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.UUID;
 import org.hito.council.minutes.MinutesText.Part;
-import org.hito.platform.PastMoment;
+import org.hito.platform.AsOfTime;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +52,6 @@ public record DraftView(
     public record CommentView(String by, String byName, OffsetDateTime at, String text, boolean answered) {}
 
     public boolean may(String act) {
-        return PastMoment.read() == null && may.contains(act);
+        return AsOfTime.read() == null && may.contains(act);
     }
 }

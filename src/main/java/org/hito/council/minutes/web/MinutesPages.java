@@ -19,7 +19,7 @@ import org.hito.identity.PasswordConfirmation;
 import org.hito.identity.IdentityChecks;
 import org.hito.platform.Ids;
 import org.hito.platform.Secret;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.platform.list.Lists;
 import org.hito.platform.list.PageFilter;
 import org.hito.platform.list.RecordList;
@@ -128,7 +128,7 @@ class MinutesPages {
             return "redirect:" + page(minutes);
         } catch (InvalidAccountData refused) {
             return tryAgain(minutes, refused.errors().get(0).message(), statement, flash);
-        } catch (StateMoved moved) {
+        } catch (StateConflict moved) {
             if (!moved.messageKey().equals("problem.identity-check-needed")) {
                 throw moved;
             }

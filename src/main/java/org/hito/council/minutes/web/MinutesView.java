@@ -9,7 +9,7 @@ import org.hito.council.minutes.MinutesText;
 import org.hito.council.minutes.SignsAs;
 import org.hito.council.round.web.RoundView;
 import org.hito.identity.IdentityCheck;
-import org.hito.platform.PastMoment;
+import org.hito.platform.AsOfTime;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,6 +78,6 @@ public record MinutesView(
             SignsAs as, String person, String name, String statement, OffsetDateTime at, IdentityCheck identityCheck) {}
 
     public boolean may(String act) {
-        return PastMoment.read() == null && may.contains(act);
+        return AsOfTime.read() == null && may.contains(act);
     }
 }

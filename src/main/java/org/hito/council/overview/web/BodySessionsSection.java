@@ -7,7 +7,7 @@ import org.hito.council.minutes.MinutesList;
 import org.hito.council.minutes.web.MinutesViews;
 import org.hito.council.session.SessionAccess;
 import org.hito.council.session.SessionList;
-import org.hito.platform.PastMoment;
+import org.hito.platform.AsOfTime;
 import org.springframework.stereotype.Component;
 import org.springframework.ui.Model;
 
@@ -46,7 +46,7 @@ class BodySessionsSection {
                 sessions.page(new SessionList.Filter(body, null), null, SESSIONS)
                         .items());
         model.addAttribute("restrictedSessions", schedule.restricted(body));
-        model.addAttribute("convenes", PastMoment.read() == null && sessionAccess.convenes(bodies.get(body)));
+        model.addAttribute("convenes", AsOfTime.read() == null && sessionAccess.convenes(bodies.get(body)));
         model.addAttribute(
                 "minutes",
                 minutes.page(new MinutesList.Filter(body, null, null), null, MINUTES)

@@ -13,9 +13,9 @@ import org.hito.form.FieldError;
 import org.hito.form.FormInvalid;
 import org.hito.form.FormView;
 import org.hito.platform.AfterRequest;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.Ids;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.workflow.engine.ModelFailure;
 import org.hito.workflow.task.TypedForm;
 import org.springframework.context.MessageSource;
@@ -40,7 +40,7 @@ class RoundPages {
     private final MessageSource messages;
     private final Commands commands;
     private final RoundPageModel pageModel;
-    private final CurrentActor actor;
+    private final CurrentUser currentUser;
 
     RoundPages(
             RoundAccess access,
@@ -49,14 +49,14 @@ class RoundPages {
             MessageSource messages,
             Commands commands,
             RoundPageModel pageModel,
-            CurrentActor actor) {
+            CurrentUser currentUser) {
         this.access = access;
         this.views = views;
         this.ballots = ballots;
         this.messages = messages;
         this.commands = commands;
         this.pageModel = pageModel;
-        this.actor = actor;
+        this.currentUser = currentUser;
     }
 
     @GetMapping
@@ -64,7 +64,7 @@ class RoundPages {
         Round asked = access.visible(Ids.of(id));
         RoundView round = pageModel.fill(asked, model);
         model.addAttribute(
-                "notSeated", asked.open() ? asked.whyNotSeated(actor.person()).orElse(null) : null);
+                "notSeated", asked.open() ? asked.whyNotSeated(currentUser.person()).orElse(null) : null);
         if (round.may("ballot")) {
             RoundView.SeatView seat = round.mySeat();
             model.addAttribute(
@@ -111,12 +111,12 @@ class RoundPages {
             response.setStatus(failure.status().value());
             model.addAttribute("notice", failure.messageKey()).addAttribute("noticeTone", "bad");
             return renderForm(access.visible(round.id()), model, typed, List.of(), locale);
-        } catch (StateMoved moved) {
+        } catch (StateConflict moved) {
             Round now = access.visible(round.id());
             if (now.open()) {
                 throw moved;
             }
-            AfterRequest.told(moved);
+            AfterRequest.rememberRejection(moved);
             response.setStatus(moved.status().value());
             return renderTooLate(now, model, typed);
         }

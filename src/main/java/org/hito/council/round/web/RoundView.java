@@ -24,7 +24,7 @@ import org.hito.council.rule.Outcome;
 import org.hito.council.rule.TieBreak;
 import org.hito.council.rule.Vote;
 import org.hito.initiative.Phase;
-import org.hito.platform.PastMoment;
+import org.hito.platform.AsOfTime;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -247,6 +247,6 @@ public record RoundView(
     }
 
     public boolean may(String act) {
-        return PastMoment.read() == null && may.contains(act);
+        return AsOfTime.read() == null && may.contains(act);
     }
 }

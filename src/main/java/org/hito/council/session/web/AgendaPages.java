@@ -20,7 +20,7 @@ import org.hito.council.session.AgendaRowInput;
 import org.hito.platform.AfterRequest;
 import org.hito.platform.BadInput;
 import org.hito.platform.Ids;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.platform.past.TodayOnly;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
@@ -124,8 +124,8 @@ class AgendaPages {
         try {
             keep.add(session.id(), number, AgendaApi.name(file), file);
             return back.notice("council.agenda.paper-added").send(flash);
-        } catch (BadInput | StateMoved rejected) {
-            AfterRequest.told(rejected);
+        } catch (BadInput | StateConflict rejected) {
+            AfterRequest.rememberRejection(rejected);
             return back.notice(messages.getMessage(rejected.messageKey(), rejected.args(), locale), "bad")
                     .send(flash);
         }

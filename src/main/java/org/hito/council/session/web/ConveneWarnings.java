@@ -14,7 +14,7 @@ import org.hito.council.rule.VoteCall;
 import org.hito.council.rule.RuleMessage;
 import org.hito.council.session.SessionAccess;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -32,15 +32,15 @@ class ConveneWarnings {
     private final SessionAccess access;
     private final Bodies bodies;
     private final CommunityCalendar calendar;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
     private final MessageSource texts;
 
     ConveneWarnings(
-            SessionAccess access, Bodies bodies, CommunityCalendar calendar, Moments moments, MessageSource texts) {
+            SessionAccess access, Bodies bodies, CommunityCalendar calendar, DateFormatter dateFormatter, MessageSource texts) {
         this.access = access;
         this.bodies = bodies;
         this.calendar = calendar;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
         this.texts = texts;
     }
 
@@ -70,8 +70,8 @@ class ConveneWarnings {
         }
         try {
             Instant planned = calendar.at(LocalDate.parse(date), LocalTime.parse(time));
-            return moments.past(planned) && calendar.dayOf(planned).equals(calendar.today())
-                    ? Optional.of(RuleMessage.of("council.session.warning.past-hour", moments.time(planned)))
+            return dateFormatter.past(planned) && calendar.dayOf(planned).equals(calendar.today())
+                    ? Optional.of(RuleMessage.of("council.session.warning.past-hour", dateFormatter.time(planned)))
                     : Optional.empty();
         } catch (DateTimeParseException notAMoment) {
             return Optional.empty();

@@ -14,7 +14,7 @@ import org.hito.council.session.process.RecordAttendance;
 import org.hito.council.session.process.RecordShowOfHands;
 import org.hito.form.FormDefinition;
 import org.hito.form.FormSchema;
-import org.hito.platform.Constants;
+import org.hito.platform.EnumParser;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
@@ -77,7 +77,7 @@ class SessionApi {
             @RequestParam(required = false) @Nullable Integer limit) {
         int rows = PageLimit.of(limit);
         Optional<Ids.Filter> ofBody = Ids.filter(body);
-        SessionStatus wanted = Constants.ifNamed(SessionStatus.values(), status);
+        SessionStatus wanted = EnumParser.ofNullable(SessionStatus.values(), status);
         if (ofBody.isEmpty()) {
             return PageOf.empty();
         }

@@ -10,9 +10,9 @@ import org.hito.council.session.AttendanceChoice;
 import org.hito.council.session.TakeAttendance;
 import org.hito.council.session.process.RecordAttendance;
 import org.hito.platform.AfterRequest;
-import org.hito.platform.Constants;
+import org.hito.platform.EnumParser;
 import org.hito.platform.Ids;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Controller;
@@ -51,13 +51,13 @@ class SessionAttendancePage {
                 if (params.toSingleValueMap().entrySet().stream()
                         .anyMatch(it ->
                                 it.getKey().startsWith(SEAT) && it.getValue().isEmpty())) {
-                    throw StateMoved.slip("problem.attendance-incomplete");
+                    throw StateConflict.harmless("problem.attendance-incomplete");
                 }
                 attendance.record(context.session(), modes(params));
                 return back.notice("council.session.attendance.noted").send(flash);
             });
-        } catch (StateMoved rejected) {
-            AfterRequest.told(rejected);
+        } catch (StateConflict rejected) {
+            AfterRequest.rememberRejection(rejected);
             return back.notice(
                             messages.getMessage(
                                     rejected.messageKey(), rejected.args(), LocaleContextHolder.getLocale()),
@@ -71,7 +71,7 @@ class SessionAttendancePage {
         Map<UUID, AttendanceChoice> modes = new LinkedHashMap<>();
         params.toSingleValueMap().forEach((name, value) -> {
             if (name.startsWith(SEAT) && !value.isEmpty()) {
-                modes.put(Ids.of(name.substring(SEAT.length())), Constants.of(AttendanceChoice.values(), value));
+                modes.put(Ids.of(name.substring(SEAT.length())), EnumParser.of(AttendanceChoice.values(), value));
             }
         });
         return modes;

@@ -13,7 +13,7 @@ import org.hito.council.session.SessionOfficers;
 import org.hito.council.session.SessionStatus;
 import org.hito.council.session.TakeAttendance;
 import org.hito.platform.Ids;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -34,7 +34,7 @@ class SessionPages {
     private final SessionViews views;
     private final TakeAttendance attendance;
     private final MinutesOfSession minutes;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
     private final Bodies bodies;
     private final SessionOfficers officers;
     private final Clock clock;
@@ -45,7 +45,7 @@ class SessionPages {
             SessionViews views,
             TakeAttendance attendance,
             MinutesOfSession minutes,
-            Moments moments,
+            DateFormatter dateFormatter,
             Bodies bodies,
             SessionOfficers officers,
             Clock clock,
@@ -54,7 +54,7 @@ class SessionPages {
         this.views = views;
         this.attendance = attendance;
         this.minutes = minutes;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
         this.bodies = bodies;
         this.officers = officers;
         this.clock = clock;
@@ -76,7 +76,7 @@ class SessionPages {
             model.addAttribute(
                     "shortNotice", bodies.get(session.body()).rule().shortNotice() && access.chairs(session.body()));
         }
-        model.addAttribute("heldOn", moments.day(session.planned()));
+        model.addAttribute("heldOn", dateFormatter.day(session.planned()));
         model.addAttribute("early", session.status() == SessionStatus.CONVENED && session.isEarly(clock.instant()));
         if (meeting.may("officers")) {
             model.addAttribute("candidates", new TreeMap<>(officers.candidates(session, attendance.seats(session))));

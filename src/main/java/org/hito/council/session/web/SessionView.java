@@ -22,7 +22,7 @@ import org.hito.council.session.Guest;
 import org.hito.council.session.Office;
 import org.hito.council.session.SessionMode;
 import org.hito.council.session.SessionStatus;
-import org.hito.platform.PastMoment;
+import org.hito.platform.AsOfTime;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -188,7 +188,7 @@ public record SessionView(
             List<String> may) {
 
         public boolean may(String act) {
-            return PastMoment.read() == null && may.contains(act);
+            return AsOfTime.read() == null && may.contains(act);
         }
 
         public boolean open() {
@@ -245,7 +245,7 @@ public record SessionView(
     public record RemarkView(Who by, OffsetDateTime at, String text, @Nullable Who member) {}
 
     public boolean may(String act) {
-        return PastMoment.read() == null && may.contains(act);
+        return AsOfTime.read() == null && may.contains(act);
     }
 
     /** The link for joining online: the first URL in the place, or null. */

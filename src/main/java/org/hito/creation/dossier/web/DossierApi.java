@@ -9,7 +9,7 @@ import org.hito.creation.dossier.DossierView;
 import org.hito.creation.dossier.VisibleDossiers;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Phase;
-import org.hito.platform.Constants;
+import org.hito.platform.EnumParser;
 import org.hito.platform.Ids;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
@@ -78,6 +78,6 @@ class DossierApi {
     }
 
     static Phase phase(String name) {
-        return Constants.of(Phase.values(), name);
+        return EnumParser.of(Phase.values(), name);
     }
 }

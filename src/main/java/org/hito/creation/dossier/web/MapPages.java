@@ -6,7 +6,7 @@ import org.hito.creation.dossier.VisibleDossiers;
 import org.hito.initiative.ClusterMapLink;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeFrames;
-import org.hito.platform.Constants;
+import org.hito.platform.EnumParser;
 import org.hito.platform.Ids;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
@@ -38,7 +38,7 @@ class MapPages {
         Initiative initiative = dossiers.initiative(Ids.ofInitiative(id));
         model.addAttribute("shown", frames.of(initiative));
         model.addAttribute("views", ClusterMapView.View.values());
-        ClusterMapView.View wanted = Constants.ifNamed(ClusterMapView.View.values(), view);
+        ClusterMapView.View wanted = EnumParser.ofNullable(ClusterMapView.View.values(), view);
         ClusterMapView.View shown = wanted == null ? ClusterMapView.View.AS_IS : wanted;
         model.addAttribute("view", shown);
         model.addAttribute(

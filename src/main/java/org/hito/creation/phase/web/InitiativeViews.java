@@ -23,7 +23,7 @@ import org.hito.initiative.PlanChanges.PlanChange;
 import org.hito.initiative.Team;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.NotFound;
-import org.hito.platform.past.Past;
+import org.hito.platform.past.AsOfReader;
 import org.springframework.stereotype.Component;
 
 /** Builds the {@link InitiativeJson} of an initiative, limited to what the current user may see. */
@@ -36,7 +36,7 @@ public class InitiativeViews implements ApiView<Initiative, InitiativeJson> {
     private final People people;
     private final PlanChanges plan;
     private final CommunityCalendar calendar;
-    private final Past past;
+    private final AsOfReader asOfReader;
 
     InitiativeViews(
             Initiatives initiatives,
@@ -45,18 +45,18 @@ public class InitiativeViews implements ApiView<Initiative, InitiativeJson> {
             People people,
             PlanChanges plan,
             CommunityCalendar calendar,
-            Past past) {
+            AsOfReader asOfReader) {
         this.initiatives = initiatives;
         this.access = access;
         this.team = team;
         this.people = people;
         this.plan = plan;
         this.calendar = calendar;
-        this.past = past;
+        this.asOfReader = asOfReader;
     }
 
     public InitiativeJson of(UUID id) {
-        return view(past.there("initiative", "id", id, () -> seen(id)));
+        return view(asOfReader.readExisting("initiative", "id", id, () -> seen(id)));
     }
 
     private Initiative seen(UUID id) {

@@ -10,7 +10,7 @@ import org.hito.creation.phase.web.PlanPreview;
 import org.hito.initiative.InitiativeList;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Phase;
-import org.hito.platform.Constants;
+import org.hito.platform.EnumParser;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
@@ -50,8 +50,8 @@ class InitiativeApi {
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {
         InitiativeList.Filter filter = new InitiativeList.Filter(
-                Constants.ifNamed(InitiativeStatus.values(), status),
-                Constants.ifNamed(Phase.values(), phase),
+                EnumParser.ofNullable(InitiativeStatus.values(), status),
+                EnumParser.ofNullable(Phase.values(), phase),
                 q,
                 late,
                 mine);

@@ -4,8 +4,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import org.hito.dashboard.calendar.CalendarFeed;
 import org.hito.identity.CalendarFeedTokens;
-import org.hito.platform.Actor;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.ActingUser;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.NotFound;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.http.CacheControl;
@@ -27,12 +27,12 @@ class CalendarFeedEndpoint {
 
     private final CalendarFeedTokens addresses;
     private final CalendarFeed feed;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
 
-    CalendarFeedEndpoint(CalendarFeedTokens addresses, CalendarFeed feed, CurrentActor currentActor) {
+    CalendarFeedEndpoint(CalendarFeedTokens addresses, CalendarFeed feed, CurrentUser currentUser) {
         this.addresses = addresses;
         this.feed = feed;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
     }
 
     @GetMapping("/calendar/personal/{secret}.ics")
@@ -43,7 +43,7 @@ class CalendarFeedEndpoint {
         Locale before = LocaleContextHolder.getLocale();
         LocaleContextHolder.setLocale(holder.language());
         try {
-            String file = currentActor.as(Actor.person(holder.person().id()), () -> feed.file(root));
+            String file = currentUser.as(ActingUser.person(holder.person().id()), () -> feed.file(root));
             return ResponseEntity.ok()
                     .contentType(CALENDAR)
                     .cacheControl(CacheControl.noStore())

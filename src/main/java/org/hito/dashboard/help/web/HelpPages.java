@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import org.hito.dashboard.help.Guide;
-import org.hito.platform.web.AllTexts;
+import org.hito.platform.web.SearchableMessageSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -20,9 +20,9 @@ class HelpPages {
 
     record Term(String name, String meaning) {}
 
-    private final AllTexts texts;
+    private final SearchableMessageSource texts;
 
-    HelpPages(AllTexts texts) {
+    HelpPages(SearchableMessageSource texts) {
         this.texts = texts;
     }
 
@@ -45,7 +45,7 @@ class HelpPages {
 
     @GetMapping("/help/glossary")
     String glossary(Locale locale, Model model) {
-        List<Term> terms = texts.behind("help.term.").stream()
+        List<Term> terms = texts.keySuffixes("help.term.").stream()
                 .map(it -> new Term(text("help.term." + it, locale), text("help.meaning." + it, locale)))
                 .sorted(Comparator.comparing(Term::name, Collator.getInstance(locale)))
                 .toList();

@@ -22,7 +22,7 @@ import org.hito.initiative.InitiativeList.Filter;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.web.ExpensiveExport;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.hito.platform.web.XlsxSheet;
 import org.jspecify.annotations.Nullable;
 import org.springdoc.core.annotations.ParameterObject;
@@ -47,7 +47,7 @@ class ReportDownload {
     private final ReportWorkbook workbook;
     private final ReportProgress progress;
     private final CommunityCalendar calendar;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
 
     ReportDownload(
             ReportLoader gather,
@@ -56,14 +56,14 @@ class ReportDownload {
             ReportWorkbook workbook,
             ReportProgress progress,
             CommunityCalendar calendar,
-            Moments moments) {
+            DateFormatter dateFormatter) {
         this.gather = gather;
         this.goalReport = goalReport;
         this.paper = paper;
         this.workbook = workbook;
         this.progress = progress;
         this.calendar = calendar;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
     }
 
     @GetMapping({"/cockpit/report", "/api/portfolio/report"})
@@ -95,7 +95,7 @@ class ReportDownload {
         LocalDate first =
                 Objects.requireNonNullElseGet(from, () -> periodParams.chosen() ? covered.from() : last.minusMonths(1));
         if (first.isAfter(last)) {
-            throw new BadInput("problem.days-backwards", moments.day(first), moments.day(last));
+            throw new BadInput("problem.days-backwards", dateFormatter.day(first), dateFormatter.day(last));
         }
         Filter filter = filterParams.toFilter();
         boolean pdf = format.equals("pdf");

@@ -15,7 +15,7 @@ import org.hito.initiative.InitiativeList.Filter;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.MilestonePlan.Move;
 import org.hito.initiative.Phase;
-import org.hito.platform.Constants;
+import org.hito.platform.EnumParser;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.jspecify.annotations.Nullable;
@@ -90,8 +90,8 @@ class PortfolioApi {
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {
         Filter filter = new Filter(
-                Constants.ifNamed(InitiativeStatus.values(), status),
-                Constants.ifNamed(Phase.values(), phase),
+                EnumParser.ofNullable(InitiativeStatus.values(), status),
+                EnumParser.ofNullable(Phase.values(), phase),
                 q,
                 late,
                 mine);

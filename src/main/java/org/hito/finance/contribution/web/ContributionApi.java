@@ -7,7 +7,7 @@ import org.hito.finance.contribution.ContributionList;
 import org.hito.finance.contribution.ContributionSource;
 import org.hito.finance.contribution.ContributionStatus;
 import org.hito.organisation.register.Organisations;
-import org.hito.platform.Constants;
+import org.hito.platform.EnumParser;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
@@ -45,8 +45,8 @@ class ContributionApi {
             @RequestParam(defaultValue = "") String status,
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {
-        ContributionSource from = Constants.ifNamed(ContributionSource.values(), source);
-        ContributionStatus now = Constants.ifNamed(ContributionStatus.values(), status);
+        ContributionSource from = EnumParser.ofNullable(ContributionSource.values(), source);
+        ContributionStatus now = EnumParser.ofNullable(ContributionStatus.values(), status);
         Optional<Ids.Filter> of = Ids.filter(initiative);
         Optional<Ids.Filter> about = Ids.filter(project);
         Optional<Ids.Filter> by = Ids.filter(organisation);

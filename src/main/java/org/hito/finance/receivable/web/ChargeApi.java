@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.hito.finance.receivable.ChargeList;
 import org.hito.finance.receivable.ChargeStatus;
-import org.hito.platform.Constants;
+import org.hito.platform.EnumParser;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
@@ -37,7 +37,7 @@ class ChargeApi {
             @RequestParam(defaultValue = "") String status,
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {
-        ChargeStatus now = Constants.ifNamed(ChargeStatus.values(), status);
+        ChargeStatus now = EnumParser.ofNullable(ChargeStatus.values(), status);
         Optional<Ids.Filter> of = Ids.filter(initiative);
         Optional<Ids.Filter> by = Ids.filter(firm);
         int rows = PageLimit.of(limit);

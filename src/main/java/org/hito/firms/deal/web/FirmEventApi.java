@@ -11,7 +11,7 @@ import org.hito.firms.deal.ResultsGrouping;
 import org.hito.firms.event.FirmEvent;
 import org.hito.firms.event.FirmEvents;
 import org.hito.firms.event.Meeting;
-import org.hito.platform.Constants;
+import org.hito.platform.EnumParser;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
@@ -53,7 +53,7 @@ class FirmEventApi {
     }
 
     static ResultsGrouping by(@Nullable String named) {
-        ResultsGrouping by = Constants.ifNamed(ResultsGrouping.values(), named);
+        ResultsGrouping by = EnumParser.ofNullable(ResultsGrouping.values(), named);
         return by == null ? ResultsGrouping.YEAR : by;
     }
 

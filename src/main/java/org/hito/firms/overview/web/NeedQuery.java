@@ -4,7 +4,7 @@ import java.util.UUID;
 import org.hito.firms.need.NeedArea;
 import org.hito.firms.need.NeedFilter;
 import org.hito.firms.need.NeedStatus;
-import org.hito.platform.Constants;
+import org.hito.platform.EnumParser;
 import org.hito.platform.Ids;
 import org.jspecify.annotations.Nullable;
 
@@ -16,8 +16,8 @@ record NeedQuery(@Nullable String standing, @Nullable String area, @Nullable Str
 
     NeedFilter filter() {
         return new NeedFilter(
-                Constants.ifNamed(NeedStatus.values(), standing),
-                Constants.ifNamed(NeedArea.values(), area),
+                EnumParser.ofNullable(NeedStatus.values(), standing),
+                EnumParser.ofNullable(NeedArea.values(), area),
                 firm == null || firm.isEmpty() ? null : Ids.find(firm).orElse(NOBODY));
     }
 }

@@ -16,7 +16,7 @@ import org.hito.firms.question.FirmQuestions;
 import org.hito.organisation.contact.ContactMail;
 import org.hito.organisation.contact.ReachableContacts;
 import org.hito.platform.WorkingDays;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.hito.workflow.task.TaskAside;
 import org.hito.workflow.task.TaskFacts;
 import org.hito.workflow.task.TaskScope;
@@ -38,7 +38,7 @@ class FirmCallTasks implements TaskScopes, TaskSubjects, TaskAside {
     private final WorkingDays days;
     private final ReachableContacts contacts;
     private final ContactMail mail;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
     private final MessageSource messages;
 
     FirmCallTasks(
@@ -47,14 +47,14 @@ class FirmCallTasks implements TaskScopes, TaskSubjects, TaskAside {
             WorkingDays days,
             ReachableContacts contacts,
             ContactMail mail,
-            Moments moments,
+            DateFormatter dateFormatter,
             MessageSource messages) {
         this.questions = questions;
         this.asks = asks;
         this.days = days;
         this.contacts = contacts;
         this.mail = mail;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
         this.messages = messages;
     }
 
@@ -123,7 +123,7 @@ class FirmCallTasks implements TaskScopes, TaskSubjects, TaskAside {
                 .map(who -> text(
                         "business.call.mails.now",
                         Objects.requireNonNull(who.person()).name(),
-                        moments.day(who.consentedOn())))
+                        dateFormatter.day(who.consentedOn())))
                 .orElseGet(() -> text("business.call.mails.nobody"));
     }
 

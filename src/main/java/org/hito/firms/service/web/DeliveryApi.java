@@ -9,7 +9,7 @@ import org.hito.firms.service.ServiceLine;
 import org.hito.firms.service.ServiceOverride;
 import org.hito.firms.service.Services;
 import org.hito.organisation.register.Organisations;
-import org.hito.platform.Constants;
+import org.hito.platform.EnumParser;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
@@ -92,7 +92,7 @@ class DeliveryApi {
             @RequestParam(defaultValue = "") String line,
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {
-        ServiceLine in = Constants.ifNamed(ServiceLine.values(), line);
+        ServiceLine in = EnumParser.ofNullable(ServiceLine.values(), line);
         Optional<Ids.Filter> of = Ids.filter(initiative);
         Optional<Ids.Filter> what = Ids.filter(service);
         Optional<Ids.Filter> whom = Ids.filter(firm);

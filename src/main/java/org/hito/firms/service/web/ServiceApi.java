@@ -9,7 +9,7 @@ import org.hito.firms.service.Charging;
 import org.hito.firms.service.ClusterService;
 import org.hito.firms.service.ServiceLine;
 import org.hito.firms.service.Services;
-import org.hito.platform.Constants;
+import org.hito.platform.EnumParser;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
@@ -86,8 +86,8 @@ class ServiceApi {
             @RequestParam(defaultValue = "") String charging,
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {
-        ServiceLine in = Constants.ifNamed(ServiceLine.values(), line);
-        Charging at = Constants.ifNamed(Charging.values(), charging);
+        ServiceLine in = EnumParser.ofNullable(ServiceLine.values(), line);
+        Charging at = EnumParser.ofNullable(Charging.values(), charging);
         Optional<Ids.Filter> of = Ids.filter(initiative);
         int rows = PageLimit.of(limit);
         return of.isEmpty()

@@ -39,7 +39,7 @@ class BrandingFiles {
                 + both("brand", light, dark)
                 + both("brand-strong", light.stronger(false), dark.stronger(true))
                 + both("brand-soft", light.softOnLight(), dark.softOnDark())
-                + both("on-brand", Colour.WHITE, dark.letters())
+                + both("on-brand", Colour.WHITE, dark.textColour())
                 + both("deep", chosen.deep(), chosen.deep().stronger(false))
                 + "}\n";
         return file(new MediaType("text", "css", StandardCharsets.UTF_8), style.getBytes(StandardCharsets.UTF_8));

@@ -6,7 +6,7 @@ import org.hito.identity.NewCredentials;
 import org.hito.identity.OpenToFirms;
 import org.hito.identity.provider.MyAccounts;
 import org.hito.identity.provider.IdentityProviders;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -20,19 +20,19 @@ class MyAccountPages {
 
     private final MyAccounts accounts;
     private final JoinAccount joining;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final NewCredentials credentials;
     private final IdentityProviders identityProviders;
 
     MyAccountPages(
             MyAccounts accounts,
             JoinAccount joining,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             NewCredentials credentials,
             IdentityProviders identityProviders) {
         this.accounts = accounts;
         this.joining = joining;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.credentials = credentials;
         this.identityProviders = identityProviders;
     }
@@ -44,7 +44,7 @@ class MyAccountPages {
                 .confirmation(MyAccounts.PAGE)
                 .filter(it -> !identityProviders.names().isEmpty());
         model.addAttribute("identityConfirmation", confirmation.orElse(null));
-        model.addAttribute("ways", confirmation.isPresent() ? List.of() : joining.providerLinks(currentActor.person(), request));
+        model.addAttribute("ways", confirmation.isPresent() ? List.of() : joining.providerLinks(currentUser.person(), request));
         return "identity/my-accounts";
     }
 }

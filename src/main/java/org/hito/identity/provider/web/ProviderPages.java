@@ -19,8 +19,8 @@ import org.hito.identity.provider.ProviderChecks;
 import org.hito.identity.provider.IdentityProviders;
 import org.hito.identity.web.ReturnPath;
 import org.hito.identity.web.Sessions;
-import org.hito.platform.CurrentActor;
-import org.hito.platform.StateMoved;
+import org.hito.platform.CurrentUser;
+import org.hito.platform.StateConflict;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,7 +58,7 @@ class ProviderPages {
     private final ProviderSignInErrorPage providerSignInErrorPage;
     private final SignIn signIn;
     private final Sessions sessions;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final ProviderChecks providerChecks;
     private final IdentityChecks checks;
 
@@ -70,7 +70,7 @@ class ProviderPages {
             ProviderSignInErrorPage providerSignInErrorPage,
             SignIn signIn,
             Sessions sessions,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             ProviderChecks providerChecks,
             IdentityChecks checks) {
         this.exchange = exchange;
@@ -80,7 +80,7 @@ class ProviderPages {
         this.providerSignInErrorPage = providerSignInErrorPage;
         this.signIn = signIn;
         this.sessions = sessions;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.providerChecks = providerChecks;
         this.checks = checks;
     }
@@ -127,7 +127,7 @@ class ProviderPages {
                         question,
                         ReturnPath.checked(to),
                         person.orElse(null),
-                        fresh && currentActor.get().person() != null));
+                        fresh && currentUser.get().person() != null));
         return externalRedirect(question.address());
     }
 
@@ -183,7 +183,7 @@ class ProviderPages {
 
     private ModelAndView check(VerifiedAccount account, String to, RedirectAttributes redirect) {
         providerChecks
-                .problem(currentActor.person(), account)
+                .problem(currentUser.person(), account)
                 .ifPresentOrElse(
                         problem -> redirect.addFlashAttribute("identityProblem", problem),
                         () -> checks.pass(to, providerChecks.check(account.provider())));
@@ -196,11 +196,11 @@ class ProviderPages {
             HttpServletRequest request,
             HttpServletResponse response,
             RedirectAttributes redirect) {
-        boolean itself = id.equals(currentActor.get().person());
+        boolean itself = id.equals(currentUser.get().person());
         PersonView person;
         try {
             person = externalSignIn.link(id, account);
-        } catch (StateMoved taken) {
+        } catch (StateConflict taken) {
             return providerSignInErrorPage.page("taken", account.provider());
         }
         if (itself) {

@@ -27,7 +27,7 @@ import org.hito.platform.PageOf;
 import org.hito.platform.web.ApiSubject;
 import org.hito.platform.web.ApiTag;
 import org.hito.platform.web.ExpensiveExport;
-import org.hito.platform.web.Paths;
+import org.hito.platform.web.RequestPaths;
 import org.hito.platform.web.XlsxSheet;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
@@ -147,6 +147,6 @@ class TableApi {
     }
 
     private static String loggedPath(HttpServletRequest request, @Nullable UUID initiative) {
-        return Paths.asked(request) + (initiative == null ? "" : "?initiative=" + initiative);
+        return RequestPaths.of(request) + (initiative == null ? "" : "?initiative=" + initiative);
     }
 }

@@ -13,7 +13,7 @@ import org.hito.modelling.comparison.TableImpact;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ModelReleases;
 import org.hito.platform.NotFound;
-import org.hito.platform.web.Phrases;
+import org.hito.platform.web.MessageFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
@@ -41,19 +41,19 @@ class ReleaseChangesPages {
     private final ReleaseVotes votes;
     private final ReleaseComparison comparison;
     private final DecisionReplay replay;
-    private final Phrases phrases;
+    private final MessageFormatter messageFormatter;
 
     ReleaseChangesPages(
             ModelReleases releases,
             ReleaseVotes votes,
             ReleaseComparison comparison,
             DecisionReplay replay,
-            Phrases phrases) {
+            MessageFormatter messageFormatter) {
         this.releases = releases;
         this.votes = votes;
         this.comparison = comparison;
         this.replay = replay;
-        this.phrases = phrases;
+        this.messageFormatter = messageFormatter;
     }
 
     @GetMapping("/model-releases/{id}/changes")
@@ -97,7 +97,7 @@ class ReleaseChangesPages {
                     && !change.element().isEmpty()) {
                 marks.add(new Mark(
                         change.element(),
-                        phrases.say("model-changes.status." + change.status(), Map.of()),
+                        messageFormatter.format("model-changes.status." + change.status(), Map.of()),
                         change.status() == FileChanges.Status.ADDED ? "is-added" : "is-changed",
                         "#" + anchor + "-" + i));
             }

@@ -11,7 +11,7 @@ import org.hito.modelling.migration.OutdatedWork;
 import org.hito.modelling.migration.RehearseMigration;
 import org.hito.modelling.release.ModelReleases;
 import org.hito.platform.Ids;
-import org.hito.platform.ReadOnce;
+import org.hito.platform.RequestCache;
 import org.hito.platform.past.TodayOnly;
 import org.hito.workflow.migration.StepWaivers;
 import org.jspecify.annotations.Nullable;
@@ -75,6 +75,6 @@ class MigrationPages {
                         RehearseMigration.class,
                         Target.of(Ids.ofInitiative(id)),
                         new RehearseMigration.RehearsalRequest(release)));
-        return ReadOnce.during(() -> show(id, model));
+        return RequestCache.during(() -> show(id, model));
     }
 }

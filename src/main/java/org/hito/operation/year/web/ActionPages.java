@@ -22,7 +22,7 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
 import org.hito.platform.InvalidData;
 import org.hito.platform.ProblemException;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.platform.WorkingDays;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
@@ -90,7 +90,7 @@ class ActionPages {
     String form(@PathVariable String id, @PathVariable int year, @PathVariable String action, Model model) {
         ActionPath actionPath = ActionPath.of(id, year, action);
         PlannedAction subject = find(actionPath);
-        Optional<ProblemException> rests = tell.permission(subject).denial().filter(StateMoved.class::isInstance);
+        Optional<ProblemException> rests = tell.permission(subject).denial().filter(StateConflict.class::isInstance);
         if (rests.isPresent()) {
             model.addAttribute("rests", rests.get());
             model.addAttribute("initiative", frames.of(actionPath.initiative));

@@ -17,7 +17,7 @@ import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.Organisations;
 import org.hito.platform.AfterRequest;
 import org.hito.platform.Ids;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.platform.past.TodayOnly;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -95,8 +95,8 @@ class MergePages {
             response.setStatus(invalid.status().value());
             model.addAttribute("wrong", invalid.errors().get(0).message());
             return compare(id, other, typed, model);
-        } catch (StateMoved refused) {
-            AfterRequest.told(refused);
+        } catch (StateConflict refused) {
+            AfterRequest.rememberRejection(refused);
             response.setStatus(refused.status().value());
             model.addAttribute("refused", refused);
             return compare(id, other, typed, model);

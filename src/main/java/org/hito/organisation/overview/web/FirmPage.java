@@ -21,7 +21,7 @@ import org.hito.organisation.register.TimelineKind;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
 import org.hito.platform.PageOf;
-import org.hito.platform.PastMoment;
+import org.hito.platform.AsOfTime;
 import org.hito.workflow.teamwork.Todos;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
@@ -104,7 +104,7 @@ class FirmPage {
         model.addAttribute("signs", profiles.signs(organisation));
         model.addAttribute("activity", activities.of(organisation));
         // Duplicates are listed for merging, which is impossible on a past date.
-        model.addAttribute("similar", PastMoment.read() == null ? organisations.similar(organisation) : List.of());
+        model.addAttribute("similar", AsOfTime.read() == null ? organisations.similar(organisation) : List.of());
         model.addAttribute("kept", commands.permits(RegisterOrganisation.class, None.NONE));
         addTimeline(organisation, query, model);
         initiatives.addTo(model, organisation);

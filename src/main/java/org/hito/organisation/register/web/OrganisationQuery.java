@@ -7,7 +7,7 @@ import java.util.UUID;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.FirmSize;
 import org.hito.organisation.register.OrganisationFilter;
-import org.hito.platform.Constants;
+import org.hito.platform.EnumParser;
 import org.hito.platform.Ids;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.util.UriComponentsBuilder;
@@ -31,8 +31,8 @@ public record OrganisationQuery(
     public OrganisationFilter filter() {
         return new OrganisationFilter(
                 text(q),
-                Constants.ifNamed(ActorKind.values(), text(kind)),
-                Constants.ifNamed(FirmSize.values(), text(size)),
+                EnumParser.ofNullable(ActorKind.values(), text(kind)),
+                EnumParser.ofNullable(FirmSize.values(), text(size)),
                 text(municipality),
                 text(initiative).isEmpty() ? null : Ids.find(text(initiative)).orElse(NOTHING),
                 taxId);

@@ -14,9 +14,9 @@ import java.util.stream.Stream;
 import org.hito.audit.record.KnownDifferences;
 import org.hito.platform.PdfPrinter;
 import org.hito.platform.PdfSheet;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.platform.web.Amounts;
-import org.hito.platform.web.Moments;
+import org.hito.platform.web.DateFormatter;
 import org.hito.project.document.ProjectView;
 import org.hito.project.document.ReadProject;
 import org.hito.project.register.ExpectedResult;
@@ -46,7 +46,7 @@ class ClosingReport {
     private final FormEntries entries;
     private final PdfPrinter printer;
     private final Amounts amounts;
-    private final Moments moments;
+    private final DateFormatter dateFormatter;
     private final MessageSource texts;
     private final KnownDifferences differences;
     private final ProjectAccess access;
@@ -56,7 +56,7 @@ class ClosingReport {
             FormEntries entries,
             PdfPrinter printer,
             Amounts amounts,
-            Moments moments,
+            DateFormatter dateFormatter,
             MessageSource texts,
             KnownDifferences differences,
             ProjectAccess access) {
@@ -65,16 +65,16 @@ class ClosingReport {
         this.entries = entries;
         this.printer = printer;
         this.amounts = amounts;
-        this.moments = moments;
+        this.dateFormatter = dateFormatter;
         this.texts = texts;
         this.access = access;
     }
 
-    /** Returns the same bytes for the same project and language. Throws {@link StateMoved} if the project is not closed. */
+    /** Returns the same bytes for the same project and language. Throws {@link StateConflict} if the project is not closed. */
     byte[] print(UUID id) {
         ProjectView project = read.view(access.atWork(id));
         if (project.status() != ProjectStatus.CLOSED) {
-            throw new StateMoved("problem.project-not-closed");
+            throw new StateConflict("problem.project-not-closed");
         }
         Instant closed = Objects.requireNonNull(project.endedAt());
         Locale language = LocaleContextHolder.getLocale();
@@ -83,7 +83,7 @@ class ClosingReport {
         values.put("language", language.getLanguage());
         values.put("project", project);
         values.put("warned", !differences.on("/projects/" + id).isEmpty());
-        values.put("closed", say("project.report.closed", moments.day(closed), deciders(project)));
+        values.put("closed", say("project.report.closed", dateFormatter.day(closed), deciders(project)));
         values.put("lessons", text(told, "lessons"));
         values.put("continuation", text(told, "continuation"));
         values.put("results", project.results().stream().map(this::line).toList());
@@ -137,7 +137,7 @@ class ClosingReport {
         String by = it.by() == null ? say("project.by-council") : it.by();
         return new Fact(
                 it.gate() + ": " + say("GateOutcome." + it.decision()),
-                moments.day(it.at()) + " · " + by,
+                dateFormatter.day(it.at()) + " · " + by,
                 it.grounds());
     }
 

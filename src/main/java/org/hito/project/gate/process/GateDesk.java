@@ -9,7 +9,7 @@ import org.hito.form.FormField;
 import org.hito.form.FormOption;
 import org.hito.form.FormSchema;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.project.gate.DecideGate;
 import org.hito.project.gate.DecideGate.Verdict;
 import org.hito.project.document.GateFindings;
@@ -35,7 +35,7 @@ class GateDesk {
     private final GateFindings findings;
     private final DecideGate decideGate;
     private final CommunityCalendar calendar;
-    private final CurrentActor currentActor;
+    private final CurrentUser currentUser;
     private final JsonMapper json;
     private final Projects projects;
     private final MessageSource messages;
@@ -44,14 +44,14 @@ class GateDesk {
             GateFindings findings,
             DecideGate decideGate,
             CommunityCalendar calendar,
-            CurrentActor currentActor,
+            CurrentUser currentUser,
             JsonMapper json,
             Projects projects,
             MessageSource messages) {
         this.findings = findings;
         this.decideGate = decideGate;
         this.calendar = calendar;
-        this.currentActor = currentActor;
+        this.currentUser = currentUser;
         this.json = json;
         this.projects = projects;
         this.messages = messages;
@@ -105,7 +105,7 @@ class GateDesk {
 
     Map<String, Object> decided(TaskFacts task, GateOutcome decision, @Nullable LocalDate until, String grounds) {
         Turn turn = decideGate.execute(
-                ProjectKey.of(task), new Verdict(decision, until, grounds, currentActor.person(), null));
+                ProjectKey.of(task), new Verdict(decision, until, grounds, currentUser.person(), null));
         return Map.of("gateOutcome", turn.fact());
     }
 }

@@ -2,7 +2,7 @@ package org.hito.project.register.web;
 import io.swagger.v3.oas.annotations.media.Schema;
 
 import java.util.Optional;
-import org.hito.platform.Constants;
+import org.hito.platform.EnumParser;
 import org.hito.platform.Ids;
 import org.hito.project.register.ProjectFilter;
 import org.hito.project.register.ProjectKind;
@@ -17,9 +17,9 @@ public record AskedProjects(
 
     /** Returns empty if the initiative is unknown. */
     public Optional<ProjectFilter> filter() {
-        ProjectStage atStage = Constants.ifNamed(ProjectStage.values(), stage);
-        ProjectStatus inStatus = Constants.ifNamed(ProjectStatus.values(), status);
-        ProjectKind ofKind = Constants.ifNamed(ProjectKind.values(), kind);
+        ProjectStage atStage = EnumParser.ofNullable(ProjectStage.values(), stage);
+        ProjectStatus inStatus = EnumParser.ofNullable(ProjectStatus.values(), status);
+        ProjectKind ofKind = EnumParser.ofNullable(ProjectKind.values(), kind);
         return Ids.filter(initiative).map(it -> new ProjectFilter(it.id(), atStage, inStatus, ofKind));
     }
 

@@ -11,7 +11,7 @@ import org.hito.command.None;
 import org.hito.command.Target;
 import org.hito.platform.AfterRequest;
 import org.hito.platform.BadInput;
-import org.hito.platform.StateMoved;
+import org.hito.platform.StateConflict;
 import org.hito.publication.network.AddCommunity;
 import org.hito.publication.network.Neighbour;
 import org.hito.publication.network.Neighbours;
@@ -83,8 +83,8 @@ class NetworkPages {
             flash.addFlashAttribute("notice", silent ? "publication.network.silent" : "publication.network.named");
             flash.addFlashAttribute("noticeTone", silent ? "warm" : "good");
             return PAGE;
-        } catch (BadInput | StateMoved refused) {
-            AfterRequest.told(refused);
+        } catch (BadInput | StateConflict refused) {
+            AfterRequest.rememberRejection(refused);
             response.setStatus(refused.status().value());
             model.addAttribute("typed", address);
             model.addAttribute("wrong", texts.getMessage(refused.messageKey(), refused.args(), language));

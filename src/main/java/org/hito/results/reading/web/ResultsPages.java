@@ -10,7 +10,7 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.platform.Ids;
-import org.hito.platform.PlainName;
+import org.hito.platform.NameNormaliser;
 import org.hito.platform.web.ListExport;
 import org.hito.results.design.EvaluationDesigns;
 import org.hito.results.indicator.DefineIndicator;
@@ -95,9 +95,9 @@ class ResultsPages {
     /** Returns the indicators that the plan names but that are not defined yet. */
     private List<String> undefined(UUID initiative, List<ReadIndicator> all) {
         Set<String> defined =
-                all.stream().map(it -> PlainName.of(it.indicator().name())).collect(Collectors.toSet());
+                all.stream().map(it -> NameNormaliser.of(it.indicator().name())).collect(Collectors.toSet());
         return planned.of(initiative).stream()
-                .filter(it -> !defined.contains(PlainName.of(it)))
+                .filter(it -> !defined.contains(NameNormaliser.of(it)))
                 .toList();
     }
 }

@@ -7,7 +7,7 @@ import java.util.UUID;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
-import org.hito.platform.web.Phrases;
+import org.hito.platform.web.MessageFormatter;
 import org.hito.workflow.task.Notices;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -29,12 +29,12 @@ class NoticeApi {
             UUID id, String event, String text, @Nullable UUID initiative, @Nullable String path, OffsetDateTime at) {}
 
     private final Notices notices;
-    private final Phrases phrases;
+    private final MessageFormatter messageFormatter;
     private final CommunityCalendar calendar;
 
-    NoticeApi(Notices notices, Phrases phrases, CommunityCalendar calendar) {
+    NoticeApi(Notices notices, MessageFormatter messageFormatter, CommunityCalendar calendar) {
         this.notices = notices;
-        this.phrases = phrases;
+        this.messageFormatter = messageFormatter;
         this.calendar = calendar;
     }
 
@@ -49,7 +49,7 @@ class NoticeApi {
         return new NoticeJson(
                 notice.id(),
                 notice.event(),
-                phrases.say("notice." + notice.event(), notice.args()),
+                messageFormatter.format("notice." + notice.event(), notice.args()),
                 notice.initiative(),
                 notice.path(),
                 calendar.at(notice.at()));

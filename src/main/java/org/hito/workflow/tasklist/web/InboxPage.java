@@ -7,7 +7,7 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeChoice;
 import org.hito.initiative.InitiativeChoices;
 import org.hito.initiative.Team;
-import org.hito.platform.CurrentActor;
+import org.hito.platform.CurrentUser;
 import org.hito.platform.PageLimit;
 import org.hito.platform.web.ListExport;
 import org.hito.workflow.tasklist.InboxFilter;
@@ -35,7 +35,7 @@ class InboxPage {
     private final Awaited awaited;
     private final InitiativeChoices choices;
     private final Team team;
-    private final CurrentActor actor;
+    private final CurrentUser currentUser;
 
     InboxPage(
             PendingWork work,
@@ -44,14 +44,14 @@ class InboxPage {
             Awaited awaited,
             InitiativeChoices choices,
             Team team,
-            CurrentActor actor) {
+            CurrentUser currentUser) {
         this.work = work;
         this.views = views;
         this.notices = notices;
         this.awaited = awaited;
         this.choices = choices;
         this.team = team;
-        this.actor = actor;
+        this.currentUser = currentUser;
     }
 
     @GetMapping("/inbox")
@@ -84,7 +84,7 @@ class InboxPage {
                         .findFirst()
                         .orElse(null));
         model.addAttribute(
-                "inTeam", team.membershipsIfFew(actor.person()).map(it -> !it.isEmpty()).orElse(true));
+                "inTeam", team.membershipsIfFew(currentUser.person()).map(it -> !it.isEmpty()).orElse(true));
         model.addAttribute("pending", work.page(filter, after, PageLimit.DEFAULT));
         model.addAttribute("notices", filtered ? List.of() : notices.mine(NOTICES));
         model.addAttribute("awaited", filtered ? List.of() : awaited.mine());

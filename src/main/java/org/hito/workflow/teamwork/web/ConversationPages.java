@@ -15,7 +15,7 @@ import org.hito.initiative.InitiativeFrames;
 import org.hito.initiative.document.UploadDocument;
 import org.hito.platform.BadInput;
 import org.hito.platform.InvalidData;
-import org.hito.platform.ReadOnce;
+import org.hito.platform.RequestCache;
 import org.hito.platform.file.WrongFileType;
 import org.hito.workflow.teamwork.AddComment;
 import org.hito.workflow.teamwork.CommentSubject;
@@ -111,7 +111,7 @@ class ConversationPages {
         model.addAttribute(
                 "draft", new Draft(sent.text(), mentions, documents.views(subject.initiative(), files), errors));
         model.addAttribute("back", back);
-        return ReadOnce.during(() -> show(subject, null, model));
+        return RequestCache.during(() -> show(subject, null, model));
     }
 
     /** Stores a chosen file and adds its id to the list, or returns why it was rejected. */

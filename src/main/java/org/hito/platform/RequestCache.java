@@ -1,0 +1,135 @@
+package org.hito.platform;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.context.request.RequestAttributes;
+import org.springframework.web.context.request.RequestContextHolder;
+import org.springframework.web.context.request.ServletRequestAttributes;
+
+/**
+ * A request-scoped cache for data that a page reads repeatedly. It is active only for read-only requests, because a command
+ * may change what it has read. Cached values are shared, so lists, sets and maps are returned unmodifiable.
+ */
+public final class RequestCache {
+
+    private static final String READING = RequestCache.class.getName() + ".reading";
+
+    private static final String WRITING = RequestCache.class.getName() + ".writing";
+    private static final String CACHED = RequestCache.class.getName() + ".cached.";
+
+    private RequestCache() {}
+
+    /** Empties the cache, so that a request that reads in batches does not keep them all. */
+    public static void clear() {
+        RequestAttributes page = readOnlyRequest();
+        if (page != null) {
+            Stream.of(page.getAttributeNames(RequestAttributes.SCOPE_REQUEST))
+                    .filter(it -> it.startsWith(CACHED))
+                    .forEach(it -> page.removeAttribute(it, RequestAttributes.SCOPE_REQUEST));
+        }
+    }
+
+    /** Caches repeated reads during this work as well. The work must not change anything. */
+    public static <T> T during(Supplier<T> work) {
+        RequestAttributes request = RequestContextHolder.currentRequestAttributes();
+        request.setAttribute(READING, true, RequestAttributes.SCOPE_REQUEST);
+        try {
+            return work.get();
+        } finally {
+            request.removeAttribute(READING, RequestAttributes.SCOPE_REQUEST);
+        }
+    }
+
+    /** Caches nothing during this work, which changes data although the request only reads. */
+    static <T> T suspended(Supplier<T> work) {
+        RequestAttributes request = RequestContextHolder.currentRequestAttributes();
+        request.setAttribute(WRITING, true, RequestAttributes.SCOPE_REQUEST);
+        try {
+            return work.get();
+        } finally {
+            request.removeAttribute(WRITING, RequestAttributes.SCOPE_REQUEST);
+        }
+    }
+
+    /** @param of the cache key, which identifies the caller and the query; equal keys get the same result */
+    @SuppressWarnings("unchecked")
+    public static <T> T read(Record of, Supplier<T> source) {
+        RequestAttributes page = readOnlyRequest();
+        if (page == null) {
+            return source.get();
+        }
+        Object known = page.getAttribute(name(of), RequestAttributes.SCOPE_REQUEST);
+        if (known == null) {
+            known = unmodifiable(source.get());
+            page.setAttribute(name(of), known, RequestAttributes.SCOPE_REQUEST);
+        }
+        return (T) known;
+    }
+
+    /**
+     * Reads several values at once, loading only those not yet cached by this method or by a {@link #read} of an optional.
+     *
+     * @param of creates the cache key of an id
+     * @param id returns the id of a value
+     */
+    @SuppressWarnings("unchecked")
+    public static <K, T> List<T> all(
+            Collection<K> ids, Function<K, Record> of, Function<T, K> id, Function<Collection<K>, List<T>> source) {
+        RequestAttributes page = readOnlyRequest();
+        if (page == null) {
+            return source.apply(ids);
+        }
+        List<T> all = new ArrayList<>();
+        List<K> unknown = new ArrayList<>();
+        for (K one : ids) {
+            if (page.getAttribute(name(of.apply(one)), RequestAttributes.SCOPE_REQUEST) instanceof Optional<?> known) {
+                known.ifPresent(it -> all.add((T) it));
+            } else {
+                unknown.add(one);
+            }
+        }
+        List<T> read = unknown.isEmpty() ? List.of() : source.apply(unknown);
+        read.forEach(it ->
+                page.setAttribute(name(of.apply(id.apply(it))), Optional.of(it), RequestAttributes.SCOPE_REQUEST));
+        all.addAll(read);
+        return all;
+    }
+
+    private static Object unmodifiable(Object answer) {
+        if (answer instanceof List<?> list) {
+            return Collections.unmodifiableList(list);
+        }
+        if (answer instanceof Set<?> set) {
+            return Collections.unmodifiableSet(set);
+        }
+        return answer instanceof Map<?, ?> map ? Collections.unmodifiableMap(map) : answer;
+    }
+
+    private static String name(Record of) {
+        return CACHED + of.getClass().getName() + of + "@" + AsOfTime.read();
+    }
+
+    /** Whether the cache is active, so that prefetching saves later queries. */
+    public static boolean isOn() {
+        return readOnlyRequest() != null;
+    }
+
+    /** Returns the current request if it is read-only, otherwise null. */
+    static @Nullable RequestAttributes readOnlyRequest() {
+        return RequestContextHolder.getRequestAttributes() instanceof ServletRequestAttributes request
+                        && request.getRequest().getAttribute(WRITING) == null
+                        && (request.getRequest().getMethod().equals("GET")
+                                || request.getRequest().getAttribute(READING) != null)
+                ? request
+                : null;
+    }
+}

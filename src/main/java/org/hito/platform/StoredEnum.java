@@ -1,0 +1,58 @@
+package org.hito.platform;
+
+import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.context.request.RequestAttributes;
+
+/**
+ * Parses enum values read from the database, where the database owner may have written unknown ones. A read-only page
+ * substitutes an empty value or the last constant, which has no consequences, and shows the stored text. A command is
+ * rejected.
+ */
+public final class StoredEnum {
+
+    private static final String UNKNOWN = StoredEnum.class.getName();
+
+    private StoredEnum() {}
+
+    public static <E extends Enum<E>> E of(Class<E> words, String word) {
+        E[] known = words.getEnumConstants();
+        return find(words, word).orElseGet(() -> fallback(word, known[known.length - 1]));
+    }
+
+    /** Returns empty for an unknown value, for callers that have a better fallback than the last constant. */
+    public static <E extends Enum<E>> Optional<E> find(Class<E> words, @Nullable String word) {
+        return Arrays.stream(words.getEnumConstants())
+                .filter(it -> it.name().equals(word))
+                .findFirst();
+    }
+
+    /** The raw database values that this page could not parse. */
+    public static Set<String> unknown() {
+        RequestAttributes page = RequestCache.readOnlyRequest();
+        return page == null ? Set.of() : Set.copyOf(unknown(page));
+    }
+
+    /** @param shown the fallback that a page shows */
+    static <T> @Nullable T fallback(String word, @Nullable T shown) {
+        RequestAttributes page = RequestCache.readOnlyRequest();
+        if (page == null) {
+            throw new StateConflict("problem.stored-word", word);
+        }
+        unknown(page).add(word);
+        return shown;
+    }
+
+    @SuppressWarnings("unchecked")
+    private static Set<String> unknown(RequestAttributes page) {
+        Object known = page.getAttribute(UNKNOWN, RequestAttributes.SCOPE_REQUEST);
+        if (known == null) {
+            known = new LinkedHashSet<String>();
+            page.setAttribute(UNKNOWN, known, RequestAttributes.SCOPE_REQUEST);
+        }
+        return (Set<String>) known;
+    }
+}

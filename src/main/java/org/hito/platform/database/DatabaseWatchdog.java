@@ -1,0 +1,66 @@
+package org.hito.platform.database;
+
+import java.io.IOException;
+import org.hito.platform.scheduling.Scheduling;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
+
+/**
+ * Monitors disk space and restarts the embedded database. PostgreSQL stops for good when it can neither write nor recover,
+ * and nothing else would restart it.
+ */
+@Component
+class DatabaseWatchdog {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DatabaseWatchdog.class);
+
+    /** Space for a few write-ahead log files. With less, the server would stop again immediately. */
+    private static final long TO_GO_ON_MEGABYTES = 64;
+
+    private final DiskSpace room;
+    private final @Nullable EmbeddedDatabase database;
+    private boolean told;
+
+    @Autowired
+    DatabaseWatchdog(DiskSpace room, ObjectProvider<EmbeddedDatabase> database) {
+        this(room, database.getIfAvailable());
+    }
+
+    DatabaseWatchdog(DiskSpace room, @Nullable EmbeddedDatabase database) {
+        this.room = room;
+        this.database = database;
+    }
+
+    @Scheduled(fixedDelayString = "10s", scheduler = Scheduling.FREQUENT)
+    void checkSafely() {
+        try {
+            check();
+        } catch (IOException | RuntimeException e) {
+            LOG.error("The embedded database does not come up again: {}", e.getMessage());
+        }
+    }
+
+    void check() throws IOException {
+        room.check();
+        if (database == null || database.listens()) {
+            told = false;
+            return;
+        }
+        boolean full = room.freeMegabytes() < TO_GO_ON_MEGABYTES;
+        if (!told) {
+            told = true;
+            LOG.error(
+                    full
+                            ? "The disk is full and the database has stopped. Nothing that was confirmed is lost; Hito goes on by itself once there is room."
+                            : "The embedded database has stopped and is started again.");
+        }
+        if (!full && database.restart()) {
+            LOG.info("The embedded database has started again");
+        }
+    }
+}

@@ -1,0 +1,82 @@
+package org.hito.platform.database;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.springframework.util.FileSystemUtils;
+
+/**
+ * Replaces the database files and checkpoints atomically. The new data are built in a staging folder; when they are
+ * complete, the old data are moved away and the new data moved in. A crash before the swap leaves the old data, and a crash
+ * during it is completed at the next start.
+ */
+final class StagedData {
+
+    private static final List<String> PLACES = List.of("postgres/data", "checkpoints");
+
+    private final Path root;
+    private final Path next;
+    private final Path complete;
+
+    StagedData(Path root) {
+        this.root = root;
+        this.next = root.resolve("next");
+        this.complete = next.resolve("complete");
+    }
+
+    /** Creates the empty staging folder. */
+    Path begin() throws IOException {
+        FileSystemUtils.deleteRecursively(next);
+        return Files.createDirectory(next, DataFolder.ownerOnly("rwx------"));
+    }
+
+    /** @param former name of the folder that the old data are moved to */
+    void moveIn(String former) throws IOException {
+        Path draft = next.resolve("complete.new");
+        Files.writeString(draft, former);
+        Files.move(draft, complete);
+        resume();
+    }
+
+    static void resumeIn(Path root) {
+        try {
+            new StagedData(root.toAbsolutePath().normalize()).resume();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Completes a swap that an earlier run began. */
+    void resume() throws IOException {
+        if (Files.exists(complete)) {
+            Path former = root.resolve(Files.readString(complete));
+            for (String place : PLACES) {
+                if (Files.exists(next.resolve(place))) {
+                    change(place, former);
+                }
+            }
+        }
+        FileSystemUtils.deleteRecursively(next);
+    }
+
+    private void change(String place, Path former) throws IOException {
+        Path old = root.resolve(place);
+        if (Files.exists(old)) {
+            Files.createDirectories(former.resolve(place).getParent(), DataFolder.ownerOnly("rwx------"));
+            Files.move(old, former.resolve(place));
+        }
+        Files.createDirectories(old.getParent(), DataFolder.ownerOnly("rwx------"));
+        Files.move(next.resolve(place), old);
+    }
+
+    /** Deletes the incomplete staging folder. */
+    void discard() {
+        try {
+            FileSystemUtils.deleteRecursively(next);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,30 @@
+package org.hito.platform;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Checks that firm names match with or without a legal-form suffix, and that other words stay part of the name. */
+class NameNormaliserTest {
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Generadora del Cauca Alto S.A. E.S.P.",
+                "GENERADORA DEL CAUCA ALTO SAS",
+                "Generadora del Cauca Alto S. en C.A.",
+                "Generadora del Cauca Alto & Cía. Ltda.",
+                "Generadora  del Cáuca Alto, S.A.S. BIC en liquidación"
+            })
+    void isTheSameWithAndWithoutItsLegalForm(String name) {
+        assertThat(NameNormaliser.withoutLegalForm(name)).isEqualTo("generadora del cauca alto");
+    }
+
+    @Test
+    void keepsWhatIsNoLegalForm() {
+        assertThat(NameNormaliser.withoutLegalForm("Corporación Cauca")).isEqualTo("corporacion cauca");
+        assertThat(NameNormaliser.withoutLegalForm("S.A.S.")).isEqualTo("s a s");
+    }
+}

@@ -1,0 +1,39 @@
+package org.hito.platform.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.Mockito.mock;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.MessageSource;
+import org.springframework.mock.web.MockHttpServletRequest;
+import org.springframework.mock.web.MockHttpServletResponse;
+import org.springframework.web.servlet.LocaleResolver;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Checks that a response that fails after part of it was sent does not look complete. */
+@ExtendWith(OutputCaptureExtension.class)
+class PartialResponseTest {
+
+    private final ProblemRenderer answers = new ProblemRenderer(
+            mock(MessageSource.class),
+            mock(LocaleResolver.class),
+            new JsonMapper(),
+            mock(RejectionRecorder.class),
+            mock(RequestLimits.class));
+
+    @Test
+    void a_failure_in_the_middle_of_an_answer_is_logged_and_thrown_on(CapturedOutput log) {
+        MockHttpServletRequest request = new MockHttpServletRequest("GET", "/api/community/export.zip");
+        MockHttpServletResponse response = new MockHttpServletResponse();
+        response.setCommitted(true);
+        IllegalStateException failure = new IllegalStateException("two of a kind");
+
+        assertThatThrownBy(() -> answers.render(failure, request, response)).isSameAs(failure);
+
+        assertThat(log.getAll()).contains("/api/community/export.zip", "two of a kind");
+    }
+}
