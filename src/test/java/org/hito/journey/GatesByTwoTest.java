@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.platform.ActingUser;
 import org.hito.platform.CurrentUser;
-import org.hito.project.gate.PassOnGates;
-import org.hito.project.proposal.NoticeOfProposal;
+import org.hito.project.gate.ReassignGates;
+import org.hito.project.proposal.ProposalFlashMessage;
 import org.hito.project.register.Project;
 import org.hito.project.register.Projects;
 import org.hito.workflow.task.Awaited;
@@ -37,7 +37,7 @@ class GatesByTwoTest extends ProjectJourney {
     JdbcTemplate jdbc;
 
     @Autowired
-    PassOnGates passOn;
+    ReassignGates passOn;
 
     @Autowired
     Awaited awaited;
@@ -49,7 +49,7 @@ class GatesByTwoTest extends ProjectJourney {
     Projects projects;
 
     @Autowired
-    NoticeOfProposal notice;
+    ProposalFlashMessage notice;
 
     @Autowired
     WhatFollows follows;

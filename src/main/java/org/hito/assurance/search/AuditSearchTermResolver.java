@@ -191,7 +191,7 @@ class AuditSearchTermResolver {
         Set<UUID> found = new HashSet<>(matters.roundsTitled(word, locale));
         found.addAll(people.matching(word, PageLimit.MAX));
         found.addAll(initiatives.search(word, PageLimit.MAX));
-        List<UUID> called = projects.called(word, PageLimit.MAX);
+        List<UUID> called = projects.searchByName(word, PageLimit.MAX);
         found.addAll(called);
         found.addAll(tasks.ofProjects(called));
         bodies.all().stream()

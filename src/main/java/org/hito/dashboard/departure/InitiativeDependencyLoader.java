@@ -69,7 +69,7 @@ class InitiativeDependencyLoader {
         UUID id = initiative.id();
         List<Contribution> standing = contributions.of(initiative);
         List<UUID> running = projects.running(id);
-        Set<UUID> seen = projectList.seen(running);
+        Set<UUID> seen = projectList.visibleAmong(running);
         return new Ground(
                 initiative,
                 new InstitutionNameMatcher(firms.known(id), formerNames.currentNames(id)),

@@ -47,7 +47,7 @@ class AlertAccess {
                 byYear.isEmpty() ? Map.of() : rounds.restrictedDocuments(Set.copyOf(byYear.values()));
         byYear.values()
                 .removeIf(it -> recusals.getOrDefault(it, RestrictedDocuments.NONE).all());
-        byProject.values().retainAll(projects.seen(Set.copyOf(byProject.values())));
+        byProject.values().retainAll(projects.visibleAmong(Set.copyOf(byProject.values())));
         readable.addAll(byYear.keySet());
         readable.addAll(byProject.keySet());
         return readable;

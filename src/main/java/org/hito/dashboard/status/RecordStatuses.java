@@ -110,7 +110,7 @@ public class RecordStatuses {
         List<ProjectSummary> found = new ArrayList<>(projects.in(ids));
         if (AsOfTime.read() != null) {
             Set<UUID> readable = asOfReader.now(
-                    () -> projects.seen(found.stream().map(ProjectSummary::id).toList()));
+                    () -> projects.visibleAmong(found.stream().map(ProjectSummary::id).toList()));
             found.removeIf(it -> !readable.contains(it.id()));
         }
         return found.stream()

@@ -17,7 +17,7 @@ import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.project.money.RecordSpending;
-import org.hito.project.document.GateLine;
+import org.hito.project.document.GateProgress;
 import org.hito.project.document.ProjectView;
 import org.hito.project.document.ReadProject;
 import org.hito.project.register.Project;
@@ -76,7 +76,7 @@ class ProjectPage {
     String project(@PathVariable String id, @RequestParam(required = false) @Nullable String after, Model model) {
         Project project = visible(id);
         ProjectView view = addProjectToModel(project, model);
-        model.addAttribute("way", GateLine.of(view));
+        model.addAttribute("way", GateProgress.of(view));
         model.addAttribute(
                 "steps", access.seesWork(project) ? nextSteps.ofProject(project.initiative(), project.id()) : null);
         PageOf<Spending> spent =

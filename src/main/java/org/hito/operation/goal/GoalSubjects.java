@@ -67,7 +67,7 @@ public class GoalSubjects implements SubjectLoader<GoalSubject> {
 
     private boolean isReadable(GoalSubject subject) {
         if (subject.kind() == WorkKind.PROJECT) {
-            return !projects.seen(List.of(subject.id())).isEmpty();
+            return !projects.visibleAmong(List.of(subject.id())).isEmpty();
         }
         team.mustSee(subject.initiative(), NOT_FOUND);
         return subject.kind() == WorkKind.INDICATOR || years.areReadable(subject.initiative());

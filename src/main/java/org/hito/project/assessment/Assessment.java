@@ -17,7 +17,7 @@ public record Assessment(
     /** @param rating HIGH, MEDIUM, LOW or NONE */
     public record Part(String criterion, int weight, String rating, int points) {}
 
-    public boolean mustMet() {
+    public boolean mandatoryCriteriaMet() {
         return unmet.isEmpty();
     }
 }

@@ -25,9 +25,9 @@ public class Assessments {
     }
 
     /** @param sha256 the hash of the stored assessment */
-    public record Kept(String sha256, Instant at) {}
+    public record StoredAssessment(String sha256, Instant at) {}
 
-    public Kept keep(UUID project, Assessment found) {
+    public StoredAssessment store(UUID project, Assessment found) {
         Instant now = clock.instant();
         String content = json.writeValueAsString(found);
         jdbc.sql(
@@ -40,7 +40,7 @@ public class Assessments {
                 .param("finding", content)
                 .param("at", Timestamp.from(now))
                 .update();
-        return new Kept(Sha256.hex(content), now);
+        return new StoredAssessment(Sha256.hex(content), now);
     }
 
     public Optional<Assessment> last(UUID project) {

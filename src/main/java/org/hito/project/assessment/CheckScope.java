@@ -5,7 +5,7 @@ import java.util.UUID;
 import org.hito.audit.AuditLog;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAnswers;
-import org.hito.project.register.ProjectTrail;
+import org.hito.project.register.ProjectAuditWriter;
 import org.hito.project.register.Projects;
 import org.hito.workflow.engine.Decisions;
 import org.springframework.stereotype.Component;
@@ -38,10 +38,10 @@ public class CheckScope {
     public boolean execute(UUID id, String processDefinitionId) {
         Project project = projects.get(id);
         var evaluation = decisions.evaluate(
-                processDefinitionId, ScopeOfDirection.DECISION, ScopeOfDirection.inputs(answers.of(id)));
-        List<ScopeFlag> found = ScopeOfDirection.flags(evaluation);
+                processDefinitionId, ScopeRules.DECISION, ScopeRules.inputs(answers.of(id)));
+        List<ScopeFlag> found = ScopeRules.flags(evaluation);
         flags.replace(id, found);
-        auditLog.record(ProjectTrail.of(project, found.isEmpty() ? "project.scope-clear" : "project.scope-flagged")
+        auditLog.record(ProjectAuditWriter.of(project, found.isEmpty() ? "project.scope-clear" : "project.scope-flagged")
                 .with("flags", found.stream().map(ScopeFlag::rule).toList())
                 .with("flagReasons", found.stream().map(ScopeFlag::reason).toList())
                 .with("inputs", evaluation.inputs())
@@ -56,6 +56,6 @@ public class CheckScope {
         for (int position = 0; position < told.size(); position++) {
             flags.answer(id, position, told.get(position));
         }
-        auditLog.record(ProjectTrail.of(projects.get(id), "project.flags-answered").with("answers", told));
+        auditLog.record(ProjectAuditWriter.of(projects.get(id), "project.flags-answered").with("answers", told));
     }
 }

@@ -56,7 +56,7 @@ public class GateDecisions {
     }
 
     /** Stores a decision. The caller must have locked the project's row. */
-    public void keep(UUID project, GateDecision decision) {
+    public void store(UUID project, GateDecision decision) {
         jdbc.sql(
                         """
                         INSERT INTO project_decision

@@ -12,6 +12,6 @@ import org.jspecify.annotations.Nullable;
 public record ScopeFlag(String rule, String reason, @Nullable String answer) {
 
     public String key() {
-        return "reason." + ScopeOfDirection.DECISION + "." + reason;
+        return "reason." + ScopeRules.DECISION + "." + reason;
     }
 }

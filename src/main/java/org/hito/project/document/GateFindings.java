@@ -25,7 +25,7 @@ public class GateFindings {
     private final Consultations consultations;
     private final People people;
     private final PromisedBaselines baselines;
-    private final ProjectWords words;
+    private final ProjectTexts words;
 
     GateFindings(
             Projects projects,
@@ -34,7 +34,7 @@ public class GateFindings {
             Consultations consultations,
             People people,
             PromisedBaselines baselines,
-            ProjectWords words) {
+            ProjectTexts words) {
         this.projects = projects;
         this.assessments = assessments;
         this.flags = flags;
@@ -48,7 +48,7 @@ public class GateFindings {
         Project project = projects.get(id);
         List<String> lines = new ArrayList<>();
         assessments.last(id).ifPresent(found -> {
-            boolean met = found.mustMet() && !project.stopped();
+            boolean met = found.mandatoryCriteriaMet() && !project.stopped();
             lines.add(words.text(met ? "project.findings.met" : "project.findings.unmet"));
             words.unmet(found).forEach(it -> lines.add("• " + it));
             project.stops().forEach(it -> lines.add("• " + words.text("project.findings.stop", it.text())));

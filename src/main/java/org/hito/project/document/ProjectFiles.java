@@ -27,7 +27,7 @@ import org.springframework.stereotype.Component;
 class ProjectFiles {
 
     /** @param use a description of what the file was first attached to */
-    record Used(DocumentView document, String use) {}
+    record AttachedFile(DocumentView document, String use) {}
 
     private final FormEntries entries;
     private final DeployedForms forms;
@@ -35,7 +35,7 @@ class ProjectFiles {
     private final Spendings spendings;
     private final Contributions contributions;
     private final Documents documents;
-    private final ProjectWords words;
+    private final ProjectTexts words;
 
     ProjectFiles(
             FormEntries entries,
@@ -44,7 +44,7 @@ class ProjectFiles {
             Spendings spendings,
             Contributions contributions,
             Documents documents,
-            ProjectWords words) {
+            ProjectTexts words) {
         this.entries = entries;
         this.forms = forms;
         this.texts = texts;
@@ -82,26 +82,26 @@ class ProjectFiles {
     }
 
     /** Returns the files in the order in which they were first attached. */
-    List<Used> of(Project project) {
+    List<AttachedFile> of(Project project) {
         return stored(project, uses(project));
     }
 
     /** Leaves out the invoices and receipts of single ledger entries, which councils and advisers may not read. */
-    List<Used> withoutMovements(Project project) {
+    List<AttachedFile> withoutMovements(Project project) {
         return stored(project, ofFormsAndPledges(project));
     }
 
-    private List<Used> stored(Project project, Map<String, String> uses) {
+    private List<AttachedFile> stored(Project project, Map<String, String> uses) {
         Map<String, DocumentView> known = new LinkedHashMap<>();
         documents
                 .views(project.initiative(), uses.keySet())
                 .forEach(it -> known.put(it.id().toString(), it));
         return uses.entrySet().stream()
-                .flatMap(it -> Stream.ofNullable(known.get(it.getKey())).map(file -> new Used(file, it.getValue())))
+                .flatMap(it -> Stream.ofNullable(known.get(it.getKey())).map(file -> new AttachedFile(file, it.getValue())))
                 .toList();
     }
 
-    boolean names(Project project, UUID document) {
+    boolean contains(Project project, UUID document) {
         return of(project).stream().anyMatch(it -> it.document().id().equals(document));
     }
 

@@ -18,7 +18,7 @@ import org.hito.project.register.Gate;
 import org.hito.project.register.GateOutcome;
 import org.hito.project.register.GateRule;
 import org.hito.project.register.Intervention;
-import org.hito.project.register.Making;
+import org.hito.project.register.AuthorRole;
 import org.hito.project.register.Partner;
 import org.hito.project.register.ProjectKind;
 import org.hito.project.register.ProjectStage;
@@ -88,7 +88,7 @@ public record ProjectView(
         List<ExpectedResult> results,
         List<Deliverable> deliverables,
         List<Partner> partners,
-        List<Given> contributions,
+        List<ProjectContribution> contributions,
         List<Decision> decisions,
         @Nullable Decider decider,
         @Nullable List<String> may,
@@ -108,7 +108,7 @@ public record ProjectView(
 
     /** A current contribution to the project, with the amounts received and spent. */
     @Schema(name = "Given")
-    public record Given(
+    public record ProjectContribution(
             UUID id,
             String contributor,
             @Nullable ActorKind kind,
@@ -120,8 +120,8 @@ public record ProjectView(
             BigDecimal received,
             BigDecimal spent) {
 
-        static Given of(Contribution it) {
-            return new Given(
+        static ProjectContribution of(Contribution it) {
+            return new ProjectContribution(
                     it.id(),
                     it.contributor(),
                     it.contributorKind(),
@@ -142,7 +142,7 @@ public record ProjectView(
      * @param ownWork whether one of them proposed or formulated the project
      * @param made their earlier work on the project
      */
-    public record Decider(GateRule rule, List<String> people, boolean ownWork, List<Making> made) {}
+    public record Decider(GateRule rule, List<String> people, boolean ownWork, List<AuthorRole> made) {}
 
     /**
      * @param by the decider's display name, or null if a council decided
@@ -158,7 +158,7 @@ public record ProjectView(
             @Nullable String by,
             @Nullable GateRule rule,
             @Nullable Boolean ownWork,
-            @Nullable List<Making> made,
+            @Nullable List<AuthorRole> made,
             @Nullable UUID item,
             BigDecimal released,
             Instant at) {}

@@ -16,10 +16,10 @@ import org.springframework.stereotype.Component;
 public class PromisedBaselines {
 
     private final StartingPoints points;
-    private final ProjectWords words;
+    private final ProjectTexts words;
     private final CommunityCalendar calendar;
 
-    PromisedBaselines(StartingPoints points, ProjectWords words, CommunityCalendar calendar) {
+    PromisedBaselines(StartingPoints points, ProjectTexts words, CommunityCalendar calendar) {
         this.points = points;
         this.words = words;
         this.calendar = calendar;

@@ -20,8 +20,8 @@ import org.hito.project.assessment.GateDecision;
 import org.hito.project.assessment.GateDecisions;
 import org.hito.project.assessment.ScopeFlags;
 import org.hito.project.money.FundsFrozen;
-import org.hito.project.register.MakersOfProject;
-import org.hito.project.register.Making;
+import org.hito.project.register.ProjectAuthorship;
+import org.hito.project.register.AuthorRole;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAccess;
 import org.hito.project.register.ProjectList;
@@ -51,9 +51,9 @@ public class ReadProject {
     private final DirectorChanges directorChanges;
     private final FormEntries entries;
     private final People people;
-    private final MakersOfProject makers;
-    private final WhoDecides whoDecides;
-    private final ProjectWords words;
+    private final ProjectAuthorship makers;
+    private final GateDeciderViews gateDeciderViews;
+    private final ProjectTexts words;
     private final JsonMapper json;
     private final StepAnswers answers;
 
@@ -69,9 +69,9 @@ public class ReadProject {
             DirectorChanges directorChanges,
             FormEntries entries,
             People people,
-            MakersOfProject makers,
-            WhoDecides whoDecides,
-            ProjectWords words,
+            ProjectAuthorship makers,
+            GateDeciderViews gateDeciderViews,
+            ProjectTexts words,
             JsonMapper json,
             StepAnswers answers) {
         this.access = access;
@@ -86,7 +86,7 @@ public class ReadProject {
         this.entries = entries;
         this.people = people;
         this.makers = makers;
-        this.whoDecides = whoDecides;
+        this.gateDeciderViews = gateDeciderViews;
         this.words = words;
         this.json = json;
         this.answers = answers;
@@ -98,9 +98,9 @@ public class ReadProject {
 
     /** Builds the view of a project whose visibility has already been checked. */
     public ProjectView view(Project project) {
-        List<String> may = whoDecides.may(project);
+        List<String> may = gateDeciderViews.allowedCommands(project);
         boolean contributors = access.seesExpenses(project) || may.contains("decide-gate");
-        ProjectView live = view(project, project.running() ? whoDecides.of(project) : null, may, contributors);
+        ProjectView live = view(project, project.running() ? gateDeciderViews.of(project) : null, may, contributors);
         if (access.seesWork(project)) {
             return live;
         }
@@ -123,7 +123,7 @@ public class ReadProject {
         UUID director = initiatives.get(project.initiative()).director();
         List<GateDecision> decided = decisions.of(project.id());
         WorkingGroup group = groups.find(project.workingGroup()).orElse(null);
-        Map<UUID, Map<Making, Instant>> made = makers.of(project);
+        Map<UUID, Map<AuthorRole, Instant>> made = makers.of(project);
         List<DirectorChange> standIns = directorChanges.actingDirectorTerms(List.of(project.initiative()));
         Map<UUID, PersonView> known = people.all(named(project, director, decided, standIns, group));
         return new ProjectView(
@@ -162,9 +162,9 @@ public class ReadProject {
                 project.idea().targetPublic(),
                 project.idea().intervention(),
                 project.idea().bottleneck(),
-                told(submitted, "formulate-project", "objective"),
-                told(submitted, "screen-project", "findings"),
-                told(submitted, "report-results", "lessons"),
+                latestAnswer(submitted, "formulate-project", "objective"),
+                latestAnswer(submitted, "screen-project", "findings"),
+                latestAnswer(submitted, "report-results", "lessons"),
                 found.map(it -> words.unmet(it)).orElse(List.of()),
                 found.map(Assessment::score).orElse(null),
                 found.map(words::criteria).orElse(List.of()),
@@ -175,7 +175,7 @@ public class ReadProject {
                 project.partners(),
                 contributors
                         ? contributions.ofProject(project.id()).stream()
-                                .map(ProjectView.Given::of)
+                                .map(ProjectView.ProjectContribution::of)
                                 .toList()
                         : List.of(),
                 decided.stream()
@@ -206,9 +206,9 @@ public class ReadProject {
             GateDecision it,
             Project project,
             Map<UUID, PersonView> known,
-            Map<UUID, Map<Making, Instant>> made,
+            Map<UUID, Map<AuthorRole, Instant>> made,
             List<DirectorChange> standIns) {
-        List<Making> before = it.decidedBy() == null
+        List<AuthorRole> before = it.decidedBy() == null
                 ? List.of()
                 : made.getOrDefault(it.decidedBy(), Map.of()).entrySet().stream()
                         .filter(one -> !one.getValue().isAfter(it.at()))
@@ -219,7 +219,7 @@ public class ReadProject {
                 it.outcome(),
                 words.grounds(it),
                 it.heldUntil(),
-                it.decidedBy() == null ? null : who(it.decidedBy(), it.at(), project, known, standIns),
+                it.decidedBy() == null ? null : deciderName(it.decidedBy(), it.at(), project, known, standIns),
                 it.rule(),
                 before.isEmpty() ? null : true,
                 before,
@@ -229,14 +229,14 @@ public class ReadProject {
     }
 
     /** Returns the decider's name, with the director's name if the decider was the acting director. */
-    private String who(UUID by, Instant at, Project project, Map<UUID, PersonView> known, List<DirectorChange> standIns) {
+    private String deciderName(UUID by, Instant at, Project project, Map<UUID, PersonView> known, List<DirectorChange> standIns) {
         return DirectorChanges.actedFor(standIns, project.initiative(), by, at)
                 .map(director -> words.text("initiative.acted-for", name(known, by), name(known, director)))
                 .orElse(name(known, by));
     }
 
     /** Returns the latest value submitted in a field of one of the project's forms, or null. */
-    private static @Nullable String told(List<FormEntry> submitted, String form, String field) {
+    private static @Nullable String latestAnswer(List<FormEntry> submitted, String form, String field) {
         return submitted.stream()
                 .filter(it -> it.form().equals(form))
                 .reduce((earlier, later) -> later)

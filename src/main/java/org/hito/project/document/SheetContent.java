@@ -63,7 +63,7 @@ public class SheetContent {
                 .toList();
     }
 
-    boolean names(ProjectSheet sheet, UUID document) {
+    boolean listsFile(ProjectSheet sheet, UUID document) {
         return files(sheet).stream().anyMatch(it -> it.id().equals(document));
     }
 }

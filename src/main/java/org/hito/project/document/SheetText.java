@@ -24,9 +24,9 @@ public class SheetText implements TitleTemplates {
 
     private final GateFindings findings;
     private final Contributions contributions;
-    private final ProjectWords words;
+    private final ProjectTexts words;
 
-    SheetText(GateFindings findings, Contributions contributions, ProjectWords words) {
+    SheetText(GateFindings findings, Contributions contributions, ProjectTexts words) {
         this.findings = findings;
         this.contributions = contributions;
         this.words = words;
@@ -37,15 +37,15 @@ public class SheetText implements TitleTemplates {
     }
 
     @Override
-    public List<String> beginnings(Locale language) {
+    public List<String> prefixes(Locale language) {
         return Stream.of(Gate.values())
                 .map(gate -> words.title(gate, "", language))
                 .toList();
     }
 
     @Override
-    public List<String> frames(Locale language) {
-        return List.of(words.paper("{0}", "{1}", language));
+    public List<String> nameTemplates(Locale language) {
+        return List.of(words.sheetName("{0}", "{1}", language));
     }
 
     @Override
@@ -53,8 +53,8 @@ public class SheetText implements TitleTemplates {
         return words.lines(language, "project.item.bottleneck", "project.item.money", "project.item.contribution");
     }
 
-    public String paper(SheetDraft draft) {
-        return words.paper(draft.project().reference(), draft.number(), LocaleContextHolder.getLocale());
+    public String sheetName(SheetDraft draft) {
+        return words.sheetName(draft.project().reference(), draft.number(), LocaleContextHolder.getLocale());
     }
 
     public String of(Project project) {

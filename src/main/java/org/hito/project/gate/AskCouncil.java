@@ -18,7 +18,7 @@ import org.hito.project.register.Partner;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectSheet;
 import org.hito.project.register.ProjectSheets;
-import org.hito.project.register.ProjectTrail;
+import org.hito.project.register.ProjectAuditWriter;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -64,12 +64,12 @@ class AskCouncil {
                 submission,
                 text.title(project),
                 text.of(project),
-                List.of(new ItemDocument(text.paper(draft), draft.href(), draft.sha256())),
+                List.of(new ItemDocument(text.sheetName(draft), draft.href(), draft.sha256())),
                 parties(project),
                 initiative.directing(),
                 null));
         sheets.freeze(draft.asked(body, item, null, clock.instant()));
-        auditLog.record(ProjectTrail.of(project, "project.before-council")
+        auditLog.record(ProjectAuditWriter.of(project, "project.before-council")
                 .with("gate", project.gate().name())
                 .with("item", item.toString())
                 .with("sha256", draft.sha256()));

@@ -36,9 +36,9 @@ public class AskDecider {
      * @param item the matter put to the council, or null
      * @param request the consultation sent to the advisers, or null
      */
-    public record Asked(Decider decider, @Nullable UUID item, @Nullable UUID request) {
+    public record Routing(Decider decider, @Nullable UUID item, @Nullable UUID request) {
 
-        static final Asked NOBODY = new Asked(Decider.DIRECTOR, null, null);
+        static final Routing NOBODY = new Routing(Decider.DIRECTOR, null, null);
     }
 
     private final Projects projects;
@@ -47,7 +47,7 @@ public class AskDecider {
     private final MacroProjects macro;
     private final Initiatives initiatives;
     private final AskCouncil askCouncil;
-    private final HearAdvisers hearAdvisers;
+    private final ConsultAdvisersOnProject consultAdvisersOnProject;
 
     AskDecider(
             Projects projects,
@@ -56,33 +56,33 @@ public class AskDecider {
             MacroProjects macro,
             Initiatives initiatives,
             AskCouncil askCouncil,
-            HearAdvisers hearAdvisers) {
+            ConsultAdvisersOnProject consultAdvisersOnProject) {
         this.projects = projects;
         this.decisions = decisions;
         this.sheets = sheets;
         this.macro = macro;
         this.initiatives = initiatives;
         this.askCouncil = askCouncil;
-        this.hearAdvisers = hearAdvisers;
+        this.consultAdvisersOnProject = consultAdvisersOnProject;
     }
 
     @Transactional(propagation = Propagation.MANDATORY)
-    public Asked execute(UUID id) {
+    public Routing execute(UUID id) {
         Project project = projects.get(id);
         if (project.gate() != Gate.G2) {
-            return Asked.NOBODY;
+            return Routing.NOBODY;
         }
         Initiative initiative = initiatives.get(project.initiative());
         if (macro.is(project.budget().total()) || project.stopped() || decisions.rejectedByCouncil(id)) {
-            return new Asked(Decider.COUNCIL, askCouncil.execute(project, initiative), null);
+            return new Routing(Decider.COUNCIL, askCouncil.execute(project, initiative), null);
         }
         if (alreadyAdvised(project)) {
-            return Asked.NOBODY;
+            return Routing.NOBODY;
         }
-        return hearAdvisers
+        return consultAdvisersOnProject
                 .execute(project, initiative)
-                .map(it -> new Asked(Decider.ADVISED, null, it))
-                .orElse(Asked.NOBODY);
+                .map(it -> new Routing(Decider.ADVISED, null, it))
+                .orElse(Routing.NOBODY);
     }
 
     /**
@@ -93,6 +93,6 @@ public class AskDecider {
         List<GateDecision> decided = decisions.of(project.id());
         GateDecision last = decided.get(decided.size() - 1);
         return (last.outcome() == GateOutcome.HOLD || last.outcome() == GateOutcome.KILL)
-                && sheets.ofGate(project.id(), last.gate());
+                && sheets.advisersConsultedAt(project.id(), last.gate());
     }
 }

@@ -6,11 +6,11 @@ import org.hito.audit.AuditLog;
 import org.hito.project.assessment.Assessment;
 import org.hito.project.assessment.Assessments;
 import org.hito.project.assessment.GateCriteria;
-import org.hito.project.assessment.MustMeet;
+import org.hito.project.assessment.MandatoryGateCriteria;
 import org.hito.project.money.ProjectFunding;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAnswers;
-import org.hito.project.register.ProjectTrail;
+import org.hito.project.register.ProjectAuditWriter;
 import org.hito.project.register.Projects;
 import org.hito.workflow.engine.Decisions;
 import org.springframework.stereotype.Component;
@@ -55,17 +55,17 @@ public class AssessGate {
                 decisions.evaluate(processDefinitionId, GateCriteria.DECISION, GateCriteria.inputs(project.gate()));
         Map<String, String> told = answers.of(id);
         Assessment found = GateCriteria.assess(
-                project.gate(), MustMeet.unmet(project, told, funding.hasOneOfAFirm(project)), told, evaluation);
-        Assessments.Kept kept = assessments.keep(id, found);
-        auditLog.record(ProjectTrail.of(project, "project.gate-assessed")
+                project.gate(), MandatoryGateCriteria.unmet(project, told, funding.hasFirmContribution(project)), told, evaluation);
+        Assessments.StoredAssessment storedAssessment = assessments.store(id, found);
+        auditLog.record(ProjectAuditWriter.of(project, "project.gate-assessed")
                 .with("gate", project.gate().name())
-                .with("met", found.mustMet())
+                .with("met", found.mandatoryCriteriaMet())
                 .with("unmet", found.unmet())
                 .with("score", found.score())
                 .with("rules", found.rules())
-                .with("sha256", kept.sha256())
-                .with("assessedAt", kept.at().toString())
+                .with("sha256", storedAssessment.sha256())
+                .with("assessedAt", storedAssessment.at().toString())
                 .reference(found.source()));
-        return found.mustMet();
+        return found.mandatoryCriteriaMet();
     }
 }

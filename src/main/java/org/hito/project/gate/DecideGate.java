@@ -22,10 +22,10 @@ import org.hito.project.register.GateOutcome;
 import org.hito.project.register.GateRule;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectSheets;
-import org.hito.project.register.ProjectTrail;
+import org.hito.project.register.ProjectAuditWriter;
 import org.hito.project.register.Projects;
 import org.hito.project.register.ReleaseCondition;
-import org.hito.project.register.Turn;
+import org.hito.project.register.GateResult;
 import org.hito.workflow.task.Notices;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
@@ -86,7 +86,7 @@ public class DecideGate {
             @Nullable UUID item) {}
 
     @Transactional(propagation = Propagation.MANDATORY)
-    public Turn execute(UUID id, Verdict verdict) {
+    public GateResult execute(UUID id, Verdict verdict) {
         Instant now = clock.instant();
         UUID item = verdict.item();
         boolean approved = item != null && verdict.outcome() == GateOutcome.GO;
@@ -99,19 +99,19 @@ public class DecideGate {
         return projects.change(id, project -> {
             Gate gate = project.gate();
             GateRule rule = rule(project, verdict.person());
-            boolean freed = approved && project.approvedAgain();
+            boolean freed = approved && project.liftAllStops();
             // Checked only for a person's decision: a council approves by voting, and a ballot must not fail.
             if (verdict.person() != null && verdict.outcome() == GateOutcome.GO) {
                 toRelease(project).require();
             }
-            Turn turn = project.decide(verdict.outcome(), verdict.until(), mustMet(project), now);
+            GateResult gateResult = project.decide(verdict.outcome(), verdict.until(), mandatoryCriteriaMet(project), now);
             if (gate == Gate.G2 && verdict.outcome() == GateOutcome.GO) {
                 results.freeze(project);
             }
             if (freed) {
-                auditLog.record(ProjectTrail.of(project, "project.money-freed").with("item", String.valueOf(item)));
+                auditLog.record(ProjectAuditWriter.of(project, "project.money-freed").with("item", String.valueOf(item)));
             }
-            decisions.keep(
+            decisions.store(
                     id,
                     new GateDecision(
                             0,
@@ -122,9 +122,9 @@ public class DecideGate {
                             verdict.person(),
                             rule,
                             item,
-                            turn.released(),
+                            gateResult.released(),
                             now));
-            auditLog.record(ProjectTrail.moved(project, "project.gate-decided")
+            auditLog.record(ProjectAuditWriter.moved(project, "project.gate-decided")
                     .with("gate", gate.name())
                     .with("decision", verdict.outcome().name())
                     .with("grounds", verdict.grounds())
@@ -132,16 +132,16 @@ public class DecideGate {
                     .with(
                             "until",
                             verdict.until() == null ? null : verdict.until().toString())
-                    .with("released", turn.released())
-                    .with("parts", ProjectTrail.parts(project.budget()))
-                    .with(ProjectTrail.RELEASED_AT, ProjectTrail.releases(project.budget()))
+                    .with("released", gateResult.released())
+                    .with("parts", ProjectAuditWriter.parts(project.budget()))
+                    .with(ProjectAuditWriter.RELEASED_AT, ProjectAuditWriter.releases(project.budget()))
                     .with("decidedAt", now.toString())
                     .with(
                             "decidedBy",
                             verdict.person() == null ? null : verdict.person().toString())
                     .with("item", item == null ? null : item.toString()));
-            tell(project, gate, verdict, rule);
-            return turn;
+            notifyDirector(project, gate, verdict, rule);
+            return gateResult;
         });
     }
 
@@ -158,7 +158,7 @@ public class DecideGate {
      * Notifies the director if another person decided under separation of duties. Council decisions appear on the start page
      * instead.
      */
-    private void tell(Project project, Gate gate, Verdict verdict, @Nullable GateRule rule) {
+    private void notifyDirector(Project project, Gate gate, Verdict verdict, @Nullable GateRule rule) {
         if (rule == null || rule == GateRule.DIRECTOR || rule == GateRule.NOBODY_ELSE) {
             return;
         }
@@ -194,15 +194,15 @@ public class DecideGate {
     }
 
     /** Whether the assessment found all mandatory criteria met and, at G2, a firm still contributes (Q37). */
-    private boolean mustMet(Project project) {
-        return found(project) && (project.gate() != Gate.G2 || funding.hasOneOfAFirm(project));
+    private boolean mandatoryCriteriaMet(Project project) {
+        return passedAssessment(project) && (project.gate() != Gate.G2 || funding.hasFirmContribution(project));
     }
 
-    private boolean found(Project project) {
+    private boolean passedAssessment(Project project) {
         return assessments
                 .last(project.id())
                 .filter(it -> it.gate() == project.gate())
-                .map(Assessment::mustMet)
+                .map(Assessment::mandatoryCriteriaMet)
                 .orElse(false);
     }
 }

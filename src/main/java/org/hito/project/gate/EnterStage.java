@@ -7,7 +7,7 @@ import org.hito.project.assessment.GateDecisions;
 import org.hito.project.register.Gate;
 import org.hito.project.register.GateOutcome;
 import org.hito.project.register.Project;
-import org.hito.project.register.ProjectTrail;
+import org.hito.project.register.ProjectAuditWriter;
 import org.hito.project.register.Projects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -37,7 +37,7 @@ public class EnterStage {
         }
         Gate approved = latest != null && latest.outcome() == GateOutcome.GO ? latest.gate() : null;
         Project project = projects.enter(id, gate, approved);
-        auditLog.record(ProjectTrail.of(project, "project.stage-entered")
+        auditLog.record(ProjectAuditWriter.of(project, "project.stage-entered")
                 .with("stage", project.stage().name())
                 .with("gate", project.gate().name())
                 .with("again", project.recycled()));

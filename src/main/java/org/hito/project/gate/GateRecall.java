@@ -6,7 +6,7 @@ import org.hito.council.item.Item;
 import org.hito.council.item.ItemKind;
 import org.hito.council.round.Recallable;
 import org.hito.project.register.ProjectSheets;
-import org.hito.project.register.ProjectTrail;
+import org.hito.project.register.ProjectAuditWriter;
 import org.hito.project.register.Projects;
 import org.springframework.stereotype.Component;
 
@@ -34,7 +34,7 @@ class GateRecall implements Recallable {
     public void recalled(Item item, String grounds) {
         projects.change(sheets.ofItem(item.id()).orElseThrow().project(), project -> {
             project.adjourned(false);
-            auditLog.record(ProjectTrail.moved(project, "project.submission-recalled")
+            auditLog.record(ProjectAuditWriter.moved(project, "project.submission-recalled")
                     .with("item", item.id().toString())
                     .with("grounds", grounds));
             return project;

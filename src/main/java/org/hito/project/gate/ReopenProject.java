@@ -21,7 +21,7 @@ import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAccess;
 import org.hito.project.register.ProjectModels;
 import org.hito.project.register.ProjectSheets;
-import org.hito.project.register.ProjectTrail;
+import org.hito.project.register.ProjectAuditWriter;
 import org.hito.project.register.Projects;
 import org.hito.workflow.engine.Processes;
 
@@ -106,7 +106,7 @@ public class ReopenProject
             it.reopen();
             return it;
         });
-        auditLog.record(ProjectTrail.moved(project, "project.reopened")
+        auditLog.record(ProjectAuditWriter.moved(project, "project.reopened")
                 .with("gate", project.gate().name())
                 .with("grounds", grounds));
         processes.startAt(

@@ -4,7 +4,7 @@ import java.util.UUID;
 import org.hito.audit.AuditLog;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectStatus;
-import org.hito.project.register.ProjectTrail;
+import org.hito.project.register.ProjectAuditWriter;
 import org.hito.project.register.Projects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -41,7 +41,7 @@ public class ResumeProject {
             it.resume();
             return it;
         });
-        auditLog.record(ProjectTrail.moved(project, "project.resumed")
+        auditLog.record(ProjectAuditWriter.moved(project, "project.resumed")
                 .with("gate", project.gate().name())
                 .with("grounds", grounds));
     }

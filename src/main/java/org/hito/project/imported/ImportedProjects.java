@@ -21,7 +21,7 @@ import org.hito.project.register.GateOutcome;
 import org.hito.project.register.Idea;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectModels;
-import org.hito.project.register.ProjectTrail;
+import org.hito.project.register.ProjectAuditWriter;
 import org.hito.project.register.Projects;
 import org.hito.project.register.Proposal;
 import org.hito.workflow.engine.Processes;
@@ -72,7 +72,7 @@ public class ImportedProjects {
         Proposal proposal = new Proposal(initiative, null, it.idea(), it.results(), parts(it, begun));
         EarlierGates earlier = it.earlier();
         Project project = projects.addImported(proposal, earlier, it.deliverables(), currentUser.person(), begun);
-        AuditEntry entry = ProjectTrail.idea(project, ProjectTrail.budgeted(project, ProjectTrail.IMPORTED))
+        AuditEntry entry = ProjectAuditWriter.idea(project, ProjectAuditWriter.budgeted(project, ProjectAuditWriter.IMPORTED))
                 .with("answers", Map.of())
                 .with("reference", project.reference())
                 .with("kind", project.idea().kind().name())
@@ -124,7 +124,7 @@ public class ImportedProjects {
             it.finishedElsewhere(noon(earlier.decidedOn()));
             return it;
         });
-        auditLog.record(ProjectTrail.moved(closed, ProjectTrail.FINISHED_ELSEWHERE)
+        auditLog.record(ProjectAuditWriter.moved(closed, ProjectAuditWriter.FINISHED_ELSEWHERE)
                 .with("gate", Gate.G4.name())
                 .with("decision", GateOutcome.GO.name()));
     }

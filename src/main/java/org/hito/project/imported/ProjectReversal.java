@@ -17,7 +17,7 @@ import org.hito.platform.Savepoints;
 import org.hito.platform.StateConflict;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectModels;
-import org.hito.project.register.ProjectTrail;
+import org.hito.project.register.ProjectAuditWriter;
 import org.hito.project.register.Projects;
 import org.hito.register.RowRemoval;
 import org.hito.workflow.engine.Processes;
@@ -78,7 +78,7 @@ class ProjectReversal implements ImportReversal {
         }
         processes.end(ProjectModels.GATING, List.of(id.toString()));
         removal.removeIfUnused("project", PARTS, id);
-        auditLog.record(ProjectTrail.of(project, ProjectTrail.REMOVED)
+        auditLog.record(ProjectAuditWriter.of(project, ProjectAuditWriter.REMOVED)
                 .with(Amendable.RECORD, id.toString())
                 .with("grounds", grounds));
         return project;

@@ -27,8 +27,8 @@ class NoMoneyToFirms {
         List<FieldError> errors = new ArrayList<>();
         answers.text("purpose")
                 .filter(Destination.SUPPORT_TO_FIRM.name()::equals)
-                .ifPresent(it -> errors.add(refused("purpose")));
-        answers.text("payee").filter(it -> benefits(project, it)).ifPresent(it -> errors.add(refused("payee")));
+                .ifPresent(it -> errors.add(error("purpose")));
+        answers.text("payee").filter(it -> benefits(project, it)).ifPresent(it -> errors.add(error("payee")));
         return errors;
     }
 
@@ -41,7 +41,7 @@ class NoMoneyToFirms {
                                 && FirmsOfCluster.plain(it.name()).equals(name));
     }
 
-    private static FieldError refused(String field) {
+    private static FieldError error(String field) {
         return FieldError.byRule(field, "no-money-to-firms");
     }
 }

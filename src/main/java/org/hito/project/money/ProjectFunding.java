@@ -40,7 +40,7 @@ public class ProjectFunding {
     }
 
     @Transactional(propagation = Propagation.MANDATORY)
-    public void stand(Project project) {
+    public void register(Project project) {
         UUID initiative = project.initiative();
         register.register(
                 initiative,
@@ -84,7 +84,7 @@ public class ProjectFunding {
     }
 
     /** A project needs a contribution of a firm (Q37). */
-    public boolean hasOneOfAFirm(Project project) {
+    public boolean hasFirmContribution(Project project) {
         return contributions.hasOneOfAFirm(project.id());
     }
 }

@@ -34,7 +34,7 @@ import org.hito.finance.contribution.Contribution;
 import org.hito.finance.ledger.LedgerEntry;
 import org.hito.project.register.GateOutcome;
 import org.hito.project.register.ProjectAccess;
-import org.hito.project.register.ProjectTrail;
+import org.hito.project.register.ProjectAuditWriter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -69,7 +69,7 @@ class ProjectRecords implements RecordDeclaration {
 
     /** The audit events that record the project's current budget. */
     private static final Set<String> BUDGETED = Set.of(
-            ProjectTrail.IMPORTED,
+            ProjectAuditWriter.IMPORTED,
             "project.proposed",
             "project.idea-revised",
             "project.screened",
@@ -80,7 +80,7 @@ class ProjectRecords implements RecordDeclaration {
 
     /** Those of them that also record form answers about the criteria. */
     private static final Set<String> TOLD = Set.of(
-            ProjectTrail.IMPORTED,
+            ProjectAuditWriter.IMPORTED,
             "project.proposed",
             "project.idea-revised",
             "project.screened",
@@ -88,14 +88,14 @@ class ProjectRecords implements RecordDeclaration {
             "project.progress-reported",
             "project.results-reported");
 
-    private static final Set<String> BEGUN = Set.of("project.proposed", ProjectTrail.IMPORTED);
+    private static final Set<String> BEGUN = Set.of("project.proposed", ProjectAuditWriter.IMPORTED);
     private static final Set<String> DESCRIBED =
-            Set.of("project.proposed", "project.idea-revised", ProjectTrail.IMPORTED);
+            Set.of("project.proposed", "project.idea-revised", ProjectAuditWriter.IMPORTED);
     private static final List<String> EARLIER = List.of("earlierGate", "decided", "decidedBy", "minutes");
 
     /** Makes the comparisons expect no rows of a project whose import was annulled. */
     private static final Comparison.Amended REMOVALS = new Comparison.Amended(
-            List.of(Amendable.annulledOnly(PROJECT, "project", ProjectTrail.REMOVED)), (event, value) -> value);
+            List.of(Amendable.annulledOnly(PROJECT, "project", ProjectAuditWriter.REMOVED)), (event, value) -> value);
 
     private static final List<String> IDEA = List.of("summary", "targetPublic", "intervention", "bottleneck");
 
@@ -107,7 +107,7 @@ class ProjectRecords implements RecordDeclaration {
     private static final String KILL = GateOutcome.KILL.name();
 
     private static final Set<String> MOVING = Set.of(
-            ProjectTrail.FINISHED_ELSEWHERE,
+            ProjectAuditWriter.FINISHED_ELSEWHERE,
             "project.gate-decided",
             "project.reopened",
             "project.resumed",
@@ -123,7 +123,7 @@ class ProjectRecords implements RecordDeclaration {
             Map.entry("RECYCLE", GO),
             Map.entry("HOLD", HOLD),
             Map.entry("KILL", KILL),
-            Map.entry(ProjectTrail.FINISHED_ELSEWHERE, GO),
+            Map.entry(ProjectAuditWriter.FINISHED_ELSEWHERE, GO),
             Map.entry("project.reopened", GO),
             Map.entry("project.resumed", GO),
             Map.entry("project.taken-up", GO),
@@ -202,9 +202,9 @@ class ProjectRecords implements RecordDeclaration {
                                 .noting("o.name")
                                 .visibleIf(scope -> scope.worksIn("it.initiative")))
                         .events(
-                                ProjectTrail.FINISHED_ELSEWHERE,
-                                ProjectTrail.IMPORTED,
-                                ProjectTrail.REMOVED,
+                                ProjectAuditWriter.FINISHED_ELSEWHERE,
+                                ProjectAuditWriter.IMPORTED,
+                                ProjectAuditWriter.REMOVED,
                                 "project.before-council",
                                 "project.ended-with-initiative",
                                 "project.formulated",
@@ -298,14 +298,14 @@ class ProjectRecords implements RecordDeclaration {
                         .since("decidedAt", "decidedBy", "gateRule"),
                 new Comparison(
                         PROJECT,
-                        Set.of("project.stage-entered", ProjectTrail.IMPORTED),
+                        Set.of("project.stage-entered", ProjectAuditWriter.IMPORTED),
                         List.of(PROJECT),
                         List.of("gate"),
                         LAST,
                         of("SELECT id AS project, initiative, gate FROM project")),
                 new Comparison(
                         PROJECT,
-                        Set.of("project.gate-decided", ProjectTrail.FINISHED_ELSEWHERE),
+                        Set.of("project.gate-decided", ProjectAuditWriter.FINISHED_ELSEWHERE),
                         List.of(PROJECT, "gate"),
                         List.of("decision"),
                         COPY,
@@ -422,7 +422,7 @@ class ProjectRecords implements RecordDeclaration {
                         .since("proposedAt", GROUP),
                 new Comparison(
                                 PROJECT,
-                                Set.of(ProjectTrail.IMPORTED),
+                                Set.of(ProjectAuditWriter.IMPORTED),
                                 List.of(PROJECT),
                                 EARLIER,
                                 COPY,
@@ -471,7 +471,7 @@ class ProjectRecords implements RecordDeclaration {
                                 "budget",
                                 BUDGETED,
                                 List.of(PROJECT),
-                                List.of("total", "parts", ProjectTrail.RELEASED_AT),
+                                List.of("total", "parts", ProjectAuditWriter.RELEASED_AT),
                                 LAST,
                                 of(
                                         """
@@ -484,8 +484,8 @@ class ProjectRecords implements RecordDeclaration {
                                             FROM project_part b WHERE b.project = p.id AND b.released_at IS NOT NULL) AS "releasedAt:json"
                                         FROM project p
                                         """,
-                                        AuditedRows.moments(ProjectTrail.RELEASED_AT)))
-                        .since("parts", ProjectTrail.RELEASED_AT),
+                                        AuditedRows.moments(ProjectAuditWriter.RELEASED_AT)))
+                        .since("parts", ProjectAuditWriter.RELEASED_AT),
                 new Comparison(
                                 SPENDING,
                                 Set.of("project.money-spent"),

@@ -17,7 +17,7 @@ import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAccess;
-import org.hito.project.register.ProjectTrail;
+import org.hito.project.register.ProjectAuditWriter;
 import org.hito.project.register.Projects;
 import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
@@ -114,7 +114,7 @@ public class RecordSpending implements FormCommand<Project, Spending>, SubjectLo
         return refusals.runAndLogRejection(
                 () -> spend(project.id(), input),
                 input.raw(),
-                () -> ProjectTrail.of(project, "project.spending-refused"));
+                () -> ProjectAuditWriter.of(project, "project.spending-refused"));
     }
 
     @Override

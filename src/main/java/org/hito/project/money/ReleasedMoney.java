@@ -26,7 +26,7 @@ class ReleasedMoney {
             return Permission.granted().unless(true, () -> FundsFrozen.of(project));
         }
         BigDecimal left = left(project);
-        return Permission.granted().unless(left.signum() <= 0, () -> new BeyondReleased(left));
+        return Permission.granted().unless(left.signum() <= 0, () -> new ReleasedMoneyExceeded(left));
     }
 
     /** Refuses an expense above what is left. */
@@ -36,7 +36,7 @@ class ReleasedMoney {
         }
         BigDecimal left = left(project);
         if (left.signum() <= 0 || amount.compareTo(left) > 0) {
-            throw new BeyondReleased(left);
+            throw new ReleasedMoneyExceeded(left);
         }
     }
 }

@@ -8,7 +8,7 @@ import org.hito.platform.StateConflict;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAnswers;
 import org.hito.project.register.ProjectModels;
-import org.hito.project.register.ProjectTrail;
+import org.hito.project.register.ProjectAuditWriter;
 import org.hito.project.register.Projects;
 import org.hito.project.register.Proposal;
 import org.hito.project.register.WorkingGroups;
@@ -54,7 +54,7 @@ public class ProposeProject {
         }
         Project project = projects.add(proposal, currentUser.person());
         answers.put(project.id(), told);
-        auditLog.record(ProjectTrail.idea(project, ProjectTrail.budgeted(project, "project.proposed"))
+        auditLog.record(ProjectAuditWriter.idea(project, ProjectAuditWriter.budgeted(project, "project.proposed"))
                 .with("answers", answers.of(project.id()))
                 .with("reference", project.reference())
                 .with("kind", project.idea().kind().name())

@@ -49,7 +49,7 @@ public record ProposeProjectForm(
                 Budget.estimated(screeningCost, formulationCost, executionEstimate, closingEstimate));
     }
 
-    Map<String, String> told() {
+    Map<String, String> criteriaAnswers() {
         return Map.of("strategicFit", strategicFit, "firmsInterest", firmsInterest);
     }
 }

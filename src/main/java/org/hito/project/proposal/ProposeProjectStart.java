@@ -51,7 +51,7 @@ public class ProposeProjectStart
     private final JsonMapper json;
     private final Initiatives initiatives;
     private final InitiativeAccess initiativeAccess;
-    private final NoticeOfProposal notice;
+    private final ProposalFlashMessage notice;
     private final ReadProject read;
 
     ProposeProjectStart(
@@ -61,7 +61,7 @@ public class ProposeProjectStart
             JsonMapper json,
             Initiatives initiatives,
             InitiativeAccess initiativeAccess,
-            NoticeOfProposal notice,
+            ProposalFlashMessage notice,
             ReadProject read) {
         this.proposeProject = proposeProject;
         this.access = access;
@@ -144,7 +144,7 @@ public class ProposeProjectStart
                         ? List.of()
                         : List.of(FieldError.of("group", "required")));
         return proposeProject.execute(
-                form.proposal(initiative), form.told(), input.form().form(), input.data());
+                form.proposal(initiative), form.criteriaAnswers(), input.form().form(), input.data());
     }
 
     @Override

@@ -34,7 +34,7 @@ public record Deliverable(
         return status == Status.IN_PROGRESS;
     }
 
-    Deliverable standing(Progress told) {
+    Deliverable withProgress(Progress told) {
         return new Deliverable(
                 deliverable,
                 owner,

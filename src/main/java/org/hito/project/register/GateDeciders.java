@@ -42,12 +42,12 @@ public class GateDeciders {
         }
     }
 
-    private final GatesByTwo byTwo;
-    private final MakersOfProject makers;
+    private final SeparationOfDuties byTwo;
+    private final ProjectAuthorship makers;
     private final Initiatives initiatives;
     private final Bodies bodies;
 
-    GateDeciders(GatesByTwo byTwo, MakersOfProject makers, Initiatives initiatives, Bodies bodies) {
+    GateDeciders(SeparationOfDuties byTwo, ProjectAuthorship makers, Initiatives initiatives, Bodies bodies) {
         this.byTwo = byTwo;
         this.makers = makers;
         this.initiatives = initiatives;
@@ -61,7 +61,7 @@ public class GateDeciders {
     /** @param seats returns a body's current or proposed seats */
     public Decider of(Project project, Function<UUID, List<Seat>> seats) {
         Initiative initiative = initiatives.get(project.initiative());
-        if (!byTwo.on()) {
+        if (!byTwo.isEnabled()) {
             return director(GateRule.DIRECTOR, initiative);
         }
         Set<UUID> had = new HashSet<>(makers.of(project).keySet());

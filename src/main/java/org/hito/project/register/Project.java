@@ -43,7 +43,7 @@ public class Project {
     private final Instant proposedAt;
 
     @Embedded.Empty
-    private Course course;
+    private ProjectState course;
 
     @Embedded.Nullable(prefix = "earlier_")
     private final @Nullable EarlierGates earlier;
@@ -78,7 +78,7 @@ public class Project {
             Idea idea,
             UUID proposer,
             Instant proposedAt,
-            Course course,
+            ProjectState course,
             @Nullable EarlierGates earlier,
             List<BudgetPart> parts,
             List<ExpectedResult> results,
@@ -114,7 +114,7 @@ public class Project {
                 proposal.idea(),
                 proposer,
                 at,
-                Course.BEGINNING,
+                ProjectState.BEGINNING,
                 null,
                 proposal.parts(),
                 proposal.results(),
@@ -144,7 +144,7 @@ public class Project {
                 proposal.idea(),
                 importer,
                 begun,
-                Course.BEGINNING.at(gate),
+                ProjectState.BEGINNING.at(gate),
                 earlier,
                 proposal.parts(),
                 proposal.results(),
@@ -185,7 +185,7 @@ public class Project {
         boolean all = deliverables.stream().noneMatch(Deliverable::open);
         Iterator<Progress> next = told.iterator();
         List<Deliverable> after = deliverables.stream()
-                .map(it -> (all || it.open()) && next.hasNext() ? it.standing(next.next()) : it)
+                .map(it -> (all || it.open()) && next.hasNext() ? it.withProgress(next.next()) : it)
                 .toList();
         deliverables = List.copyOf(after);
     }
@@ -207,7 +207,7 @@ public class Project {
     }
 
     /** @param mustMet whether all mandatory criteria are met; otherwise the project cannot pass */
-    public Turn decide(GateOutcome outcome, @Nullable LocalDate until, boolean mustMet, Instant at) {
+    public GateResult decide(GateOutcome outcome, @Nullable LocalDate until, boolean mustMet, Instant at) {
         course.mustBe(ProjectStatus.ACTIVE);
         if (outcome == GateOutcome.GO) {
             return go(mustMet, at);
@@ -217,10 +217,10 @@ public class Project {
             case RECYCLE -> course.sentBack();
             default -> course.killed(at);
         };
-        return Turn.of(outcome);
+        return GateResult.of(outcome);
     }
 
-    private Turn go(boolean mustMet, Instant at) {
+    private GateResult go(boolean mustMet, Instant at) {
         if (!mustMet) {
             throw new StateConflict("problem.must-meet-open");
         }
@@ -229,19 +229,19 @@ public class Project {
         }
         if (gate() == Gate.G4) {
             course = course.closed(at);
-            return Turn.of(GateOutcome.GO);
+            return GateResult.of(GateOutcome.GO);
         }
         boolean cycle = needsAnotherCycle();
-        BigDecimal released = release(course.pays(cycle), at);
+        BigDecimal released = release(course.releasePurpose(cycle), at);
         course = course.passed();
-        return new Turn(cycle ? Turn.CYCLE : GateOutcome.GO.name(), released);
+        return new GateResult(cycle ? GateResult.CYCLE : GateOutcome.GO.name(), released);
     }
 
     /** Returns the amount that passing the gate would release now. */
     public BigDecimal nextRelease() {
         return gate() == Gate.G4
                 ? BigDecimal.ZERO
-                : budget().next(course.pays(needsAnotherCycle()))
+                : budget().next(course.releasePurpose(needsAnotherCycle()))
                         .map(BudgetPart::amount)
                         .orElse(BigDecimal.ZERO);
     }
@@ -299,14 +299,14 @@ public class Project {
     }
 
     /** Removes the stop for a condition that was met late or waived. Returns true if that unfroze the money. */
-    public boolean madeGood(UUID condition) {
+    public boolean liftStop(UUID condition) {
         boolean before = stopped();
         stops = stops.stream().filter(it -> !it.condition().equals(condition)).toList();
         return before && !stopped();
     }
 
     /** Removes all stops after a new approval. Returns true if there were any. */
-    public boolean approvedAgain() {
+    public boolean liftAllStops() {
         boolean before = stopped();
         stops = List.of();
         return before;

@@ -80,10 +80,10 @@ public class ProjectAccess {
 
     /** Returns the project if the current user may see it. */
     public Project visible(UUID id) {
-        return asOfReader.readExisting("project", "id", id, () -> asOfReader.ifReadableNow(() -> seen(id)));
+        return asOfReader.readExisting("project", "id", id, () -> asOfReader.ifReadableNow(() -> loadVisible(id)));
     }
 
-    private Project seen(UUID id) {
+    private Project loadVisible(UUID id) {
         Project project = projects.get(id);
         if (!seesWork(project)) {
             mustBeShown(project);
@@ -192,7 +192,7 @@ public class ProjectAccess {
 
     /** Returns the projects submitted to the current user's bodies, except those from which the user is recused. */
     public Set<UUID> shown() {
-        Map<UUID, Set<UUID>> items = sheets.before(access.bodiesOf(currentUser.person()));
+        Map<UUID, Set<UUID>> items = sheets.submittedTo(access.bodiesOf(currentUser.person()));
         Set<UUID> recused =
                 rounds.recusedFrom(items.values().stream().flatMap(Set::stream).collect(Collectors.toSet()));
         return items.entrySet().stream()
@@ -291,7 +291,7 @@ public class ProjectAccess {
 
     /** Whether the current user is in the initiative's team or in one of its open working groups. */
     private boolean mayPropose(UUID initiative) {
-        return inTeam(initiative) || groups.proposes(initiative, currentUser.person());
+        return inTeam(initiative) || groups.inOpenGroup(initiative, currentUser.person());
     }
 
     /** Returns the groups for which the current user may propose a project. Users outside the team may choose only their own. */

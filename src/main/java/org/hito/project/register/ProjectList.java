@@ -104,7 +104,7 @@ public class ProjectList {
 
     /** Applies every part of the filter except the stage. */
     private JdbcClient.StatementSpec filtered(ProjectFilter filter, String select, String rest) {
-        return reached(
+        return visibleQuery(
                         select,
                         (filter.initiative() == null ? "" : " AND p.initiative = :initiative")
                                 + (filter.status() == null ? "" : " AND p.status = :status")
@@ -121,7 +121,7 @@ public class ProjectList {
 
     /** The projects of these initiatives that the current user may see, newest first. */
     public List<ProjectSummary> in(Collection<UUID> initiatives) {
-        return reached(SELECT, " AND p.initiative = ANY (:initiatives)" + NEWEST)
+        return visibleQuery(SELECT, " AND p.initiative = ANY (:initiatives)" + NEWEST)
                 .param("initiatives", initiatives.toArray(UUID[]::new))
                 .query(this::summary)
                 .list();
@@ -129,7 +129,7 @@ public class ProjectList {
 
     /** Returns the active projects of these initiatives at the gate that the current user may see, newest first. */
     public List<ProjectSummary> at(Gate gate, Collection<UUID> initiatives) {
-        return reached(
+        return visibleQuery(
                         SELECT,
                         " AND p.initiative = ANY (:initiatives) AND p.status = 'ACTIVE' AND p.gate = :gate" + NEWEST)
                 .param("initiatives", initiatives.toArray(UUID[]::new))
@@ -142,7 +142,7 @@ public class ProjectList {
      * Returns the initiatives that have projects visible to the current user. A join would compare each initiative with all
      * projects.
      */
-    public InitiativeChoice homes(@Nullable UUID chosen, @Nullable String called) {
+    public InitiativeChoice initiativeChoices(@Nullable UUID chosen, @Nullable String called) {
         return choices.of(
                 "EXISTS (SELECT 1 FROM project p WHERE p.initiative = i.id AND " + ProjectAccess.SEEN + ") IS TRUE",
                 access::bind,
@@ -151,12 +151,12 @@ public class ProjectList {
     }
 
     /** Returns those of the projects that the current user may see. */
-    public Set<UUID> seen(Collection<UUID> projects) {
+    public Set<UUID> visibleAmong(Collection<UUID> projects) {
         return RequestCache.read(
                 new Seen(Set.copyOf(projects)),
                 () -> projects.isEmpty()
                         ? Set.of()
-                        : reached("SELECT p.id FROM project p", " AND " + IdConditions.ids("p.id", "projects"))
+                        : visibleQuery("SELECT p.id FROM project p", " AND " + IdConditions.ids("p.id", "projects"))
                                 .param("projects", projects.toArray(UUID[]::new))
                                 .query(UUID.class)
                                 .set());
@@ -168,7 +168,7 @@ public class ProjectList {
     Set<UUID> atWork(Collection<UUID> projects) {
         return projects.isEmpty()
                 ? Set.of()
-                : reached("SELECT p.id FROM project p", " AND " + IdConditions.ids("p.id", "projects"))
+                : visibleQuery("SELECT p.id FROM project p", " AND " + IdConditions.ids("p.id", "projects"))
                         .param("bodies", new UUID[0])
                         .param("projects", projects.toArray(UUID[]::new))
                         .query(UUID.class)
@@ -176,10 +176,10 @@ public class ProjectList {
     }
 
     /** Returns the visible projects whose name contains the search terms. */
-    public List<UUID> called(String word, int limit) {
+    public List<UUID> searchByName(String word, int limit) {
         String pattern = SearchPatterns.longest(word);
         // Use the text index first. Scanning by date would strip the accents from every name on the way.
-        return reached(
+        return visibleQuery(
                         "SELECT p.id FROM (SELECT * FROM project WHERE %s LIKE (SELECT :word) OFFSET 0) p"
                                 .formatted(SearchPatterns.columnFor(SearchPatterns.plainSql("name"), pattern)),
                         " AND (cardinality(:words) = 1 OR " + SearchPatterns.plainSql("p.name")
@@ -191,7 +191,7 @@ public class ProjectList {
                 .list();
     }
 
-    private JdbcClient.StatementSpec reached(String select, String rest) {
+    private JdbcClient.StatementSpec visibleQuery(String select, String rest) {
         return access.bind(jdbc.sql(select + " WHERE " + ProjectAccess.SEEN + rest));
     }
 

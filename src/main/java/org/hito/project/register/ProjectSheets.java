@@ -43,7 +43,7 @@ public class ProjectSheets implements FrozenDocuments, FrozenFiles {
     }
 
     @Override
-    public boolean lieAt(String path) {
+    public boolean handles(String path) {
         return LIES.matcher(path).matches();
     }
 
@@ -82,7 +82,7 @@ public class ProjectSheets implements FrozenDocuments, FrozenFiles {
     private record Of(UUID project) {}
 
     /** Whether the advisers have been asked about the project at this gate. */
-    public boolean ofGate(UUID project, Gate gate) {
+    public boolean advisersConsultedAt(UUID project, Gate gate) {
         return of(project).stream().anyMatch(it -> it.gate() == gate && it.request() != null);
     }
 
@@ -95,13 +95,13 @@ public class ProjectSheets implements FrozenDocuments, FrozenFiles {
     }
 
     /** Returns the projects submitted to any of the bodies, each with its matters. A consultation has no matter. */
-    public Map<UUID, Set<UUID>> before(Collection<UUID> bodies) {
-        return RequestCache.read(new Before(Set.copyOf(bodies)), () -> putBefore(bodies));
+    public Map<UUID, Set<UUID>> submittedTo(Collection<UUID> bodies) {
+        return RequestCache.read(new Before(Set.copyOf(bodies)), () -> loadSubmittedTo(bodies));
     }
 
     private record Before(Set<UUID> bodies) {}
 
-    private Map<UUID, Set<UUID>> putBefore(Collection<UUID> bodies) {
+    private Map<UUID, Set<UUID>> loadSubmittedTo(Collection<UUID> bodies) {
         Map<UUID, Set<UUID>> items = new HashMap<>();
         if (!bodies.isEmpty()) {
             jdbc.sql("SELECT DISTINCT project, item FROM project_sheet WHERE body = ANY (?)")
@@ -119,7 +119,7 @@ public class ProjectSheets implements FrozenDocuments, FrozenFiles {
     }
 
     /** Returns the sheets of an initiative's projects that were submitted to any of the bodies. */
-    public List<ProjectSheet> before(UUID initiative, Collection<UUID> bodies) {
+    public List<ProjectSheet> submittedTo(UUID initiative, Collection<UUID> bodies) {
         return bodies.isEmpty()
                 ? List.of()
                 : jdbc.sql(

@@ -24,11 +24,11 @@ import org.springframework.transaction.annotation.Transactional;
 public class Projects implements ProjectNames {
 
     private final ProjectRepository repository;
-    private final WholeProjects whole;
+    private final ProjectAggregateReader whole;
     private final Initiatives initiatives;
     private final Clock clock;
 
-    Projects(ProjectRepository repository, WholeProjects whole, Initiatives initiatives, Clock clock) {
+    Projects(ProjectRepository repository, ProjectAggregateReader whole, Initiatives initiatives, Clock clock) {
         this.repository = repository;
         this.whole = whole;
         this.initiatives = initiatives;
@@ -148,7 +148,7 @@ public class Projects implements ProjectNames {
     /** Changes the project even if its initiative is on hold or closing. */
     @Transactional(propagation = Propagation.MANDATORY)
     @SuppressWarnings("ReturnValueIgnored") // The query only checks and locks the row; its data are read next.
-    public <T> T changeWhatever(UUID id, Function<Project, T> change) {
+    public <T> T changeEvenIfInactive(UUID id, Function<Project, T> change) {
         repository.lock(id).orElseThrow(() -> new NotFound("problem.project-not-found"));
         Project project = get(id);
         T result = change.apply(project);

@@ -44,7 +44,7 @@ class ProjectsOfFirm implements OrganisationProfileSource {
     }
 
     @Override
-    public Optional<Section> toItself(Organisation organisation) {
+    public Optional<Section> selfServiceSection(Organisation organisation) {
         return section(named(organisation.name()), it -> null);
     }
 

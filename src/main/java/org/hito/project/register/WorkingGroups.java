@@ -110,7 +110,7 @@ public class WorkingGroups implements GroupsOfPerson {
     }
 
     /** Whether the person belongs to an open group of the initiative. */
-    boolean proposes(UUID initiative, UUID person) {
+    boolean inOpenGroup(UUID initiative, UUID person) {
         return ofPerson(person).stream()
                 .anyMatch(it -> it.open() && it.initiative().equals(initiative));
     }

@@ -17,7 +17,7 @@ import org.hito.project.register.Formulation;
 import org.hito.project.register.Idea;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAnswers;
-import org.hito.project.register.ProjectTrail;
+import org.hito.project.register.ProjectAuditWriter;
 import org.hito.project.register.Projects;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -43,7 +43,7 @@ public class WorkOnProject {
     public void revise(UUID id, Function<Idea, Idea> revised, List<ExpectedResult> results, List<BudgetPart> parts) {
         AuditEntry entry =
                 changed(id, "project.idea-revised", it -> it.revise(revised.apply(it.idea()), results, parts));
-        auditLog.record(ProjectTrail.idea(projects.get(id), entry));
+        auditLog.record(ProjectAuditWriter.idea(projects.get(id), entry));
     }
 
     @Transactional(propagation = Propagation.MANDATORY)
@@ -54,8 +54,8 @@ public class WorkOnProject {
     @Transactional(propagation = Propagation.MANDATORY)
     public void formulate(UUID id, Formulation settled) {
         auditLog.record(changed(id, "project.formulated", it -> it.formulate(settled))
-                .with("promised", ProjectTrail.promises(settled.contributions())));
-        funding.stand(projects.get(id));
+                .with("promised", ProjectAuditWriter.promises(settled.contributions())));
+        funding.register(projects.get(id));
     }
 
     @Transactional(propagation = Propagation.MANDATORY)
@@ -70,7 +70,7 @@ public class WorkOnProject {
 
     /** Stores the answers about criteria and scope, by form field key. */
     @Transactional(propagation = Propagation.MANDATORY)
-    public void told(UUID id, Map<String, String> told) {
+    public void storeAnswers(UUID id, Map<String, String> told) {
         answers.put(id, told);
     }
 
@@ -83,7 +83,7 @@ public class WorkOnProject {
             change.accept(it);
             return it;
         });
-        return ProjectTrail.budgeted(project, event)
+        return ProjectAuditWriter.budgeted(project, event)
                 .with("answers", answers.of(id))
                 .with(
                         "open",

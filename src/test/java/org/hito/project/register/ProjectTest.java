@@ -27,12 +27,12 @@ class ProjectTest {
         decided(project, GateOutcome.GO, GateOutcome.GO);
         formulated(project, 2);
 
-        assertThat(go(project)).isEqualTo(new Turn("GO", BigDecimal.valueOf(600)));
+        assertThat(go(project)).isEqualTo(new GateResult("GO", BigDecimal.valueOf(600)));
         project.progress(List.of(done(), open()));
-        assertThat(go(project)).isEqualTo(new Turn(Turn.CYCLE, BigDecimal.valueOf(400)));
+        assertThat(go(project)).isEqualTo(new GateResult(GateResult.CYCLE, BigDecimal.valueOf(400)));
         assertThat(project.gate()).isEqualTo(Gate.G3);
         project.progress(List.of(done()));
-        assertThat(go(project)).isEqualTo(new Turn("GO", BigDecimal.valueOf(50)));
+        assertThat(go(project)).isEqualTo(new GateResult("GO", BigDecimal.valueOf(50)));
         assertThat(project.stage()).isEqualTo(ProjectStage.EXECUTION);
         assertThat(project.gate()).isEqualTo(Gate.G4);
         go(project);
@@ -118,10 +118,10 @@ class ProjectTest {
         assertThat(project.frozen()).isTrue();
         assertThatThrownBy(() -> go(project)).hasMessage("problem.money-stopped");
 
-        assertThat(project.madeGood(first.condition())).isFalse();
+        assertThat(project.liftStop(first.condition())).isFalse();
         assertThat(project.frozen()).isTrue();
-        assertThat(project.madeGood(UUID.randomUUID())).isFalse();
-        assertThat(project.madeGood(second.condition())).isTrue();
+        assertThat(project.liftStop(UUID.randomUUID())).isFalse();
+        assertThat(project.liftStop(second.condition())).isTrue();
 
         assertThat(project.frozen()).isFalse();
         project.progress(List.of(done()));
@@ -174,16 +174,16 @@ class ProjectTest {
         }
     }
 
-    private static Turn go(Project project) {
+    private static GateResult go(Project project) {
         return decideAndMove(project, GateOutcome.GO);
     }
 
-    private static Turn decideAndMove(Project project, GateOutcome outcome) {
-        Turn turn = project.decide(outcome, null, true, NOW);
+    private static GateResult decideAndMove(Project project, GateOutcome outcome) {
+        GateResult gateResult = project.decide(outcome, null, true, NOW);
         if (project.running()) {
             project.enter(null, outcome == GateOutcome.GO);
         }
-        return turn;
+        return gateResult;
     }
 
     private static Progress done() {

@@ -83,7 +83,7 @@ class ClosingReport {
         values.put("language", language.getLanguage());
         values.put("project", project);
         values.put("warned", !differences.on("/projects/" + id).isEmpty());
-        values.put("closed", say("project.report.closed", dateFormatter.day(closed), deciders(project)));
+        values.put("closed", message("project.report.closed", dateFormatter.day(closed), deciders(project)));
         values.put("lessons", text(told, "lessons"));
         values.put("continuation", text(told, "continuation"));
         values.put("results", project.results().stream().map(this::line).toList());
@@ -93,7 +93,7 @@ class ClosingReport {
                 project.deliverables().stream()
                         .map(it -> new Fact(
                                 it.deliverable(),
-                                say("Deliverable." + it.status()),
+                                message("Deliverable." + it.status()),
                                 Objects.requireNonNullElse(it.deviation(), "")))
                         .toList());
         values.put("decisions", project.decisions().stream().map(this::decision).toList());
@@ -125,23 +125,23 @@ class ClosingReport {
 
     private List<Fact> money(ProjectView project) {
         return List.of(
-                new Fact(say("project.money.total"), amounts.of(project.budget().total(), CURRENCY), ""),
+                new Fact(message("project.money.total"), amounts.of(project.budget().total(), CURRENCY), ""),
                 new Fact(
-                        say("project.money.released"),
+                        message("project.money.released"),
                         amounts.of(project.budget().released(), CURRENCY),
                         ""),
-                new Fact(say("project.money.spent"), amounts.of(project.budget().spent(), CURRENCY), ""));
+                new Fact(message("project.money.spent"), amounts.of(project.budget().spent(), CURRENCY), ""));
     }
 
     private Fact decision(ProjectView.Decision it) {
-        String by = it.by() == null ? say("project.by-council") : it.by();
+        String by = it.by() == null ? message("project.by-council") : it.by();
         return new Fact(
-                it.gate() + ": " + say("GateOutcome." + it.decision()),
+                it.gate() + ": " + message("GateOutcome." + it.decision()),
                 dateFormatter.day(it.at()) + " · " + by,
                 it.grounds());
     }
 
-    private String say(String key, Object... values) {
+    private String message(String key, Object... values) {
         return Objects.requireNonNull(texts.getMessage(key, values, LocaleContextHolder.getLocale()));
     }
 }

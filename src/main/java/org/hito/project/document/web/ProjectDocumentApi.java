@@ -4,8 +4,8 @@ import io.swagger.v3.oas.annotations.Operation;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
-import org.hito.project.document.ProjectPaper;
-import org.hito.project.document.ReadPapers;
+import org.hito.project.document.ProjectDocument;
+import org.hito.project.document.ListProjectDocuments;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -16,19 +16,19 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class ProjectDocumentApi {
 
-    private final ReadPapers papers;
+    private final ListProjectDocuments papers;
 
-    ProjectDocumentApi(ReadPapers papers) {
+    ProjectDocumentApi(ListProjectDocuments papers) {
         this.papers = papers;
     }
 
     @GetMapping("/api/projects/{id}/documents")
     @Operation(summary = "List the documents of a project")
-    PageOf<ProjectPaper> list(
+    PageOf<ProjectDocument> list(
             @PathVariable String id,
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {
         return PageOf.of(
-                papers.of(Ids.of(id, "problem.project-not-found")), after, PageLimit.of(limit), ProjectPaper::id);
+                papers.of(Ids.of(id, "problem.project-not-found")), after, PageLimit.of(limit), ProjectDocument::id);
     }
 }

@@ -4,8 +4,8 @@ import org.hito.platform.Ids;
 import org.hito.platform.list.Column;
 import org.hito.platform.list.Lists;
 import org.hito.platform.list.RecordList;
-import org.hito.project.document.ProjectPaper;
-import org.hito.project.document.ReadPapers;
+import org.hito.project.document.ProjectDocument;
+import org.hito.project.document.ListProjectDocuments;
 import org.hito.project.document.ReadProject;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAccess;
@@ -20,10 +20,10 @@ class ProjectDocumentPages {
 
     private final ProjectAccess access;
     private final ReadProject read;
-    private final ReadPapers papers;
+    private final ListProjectDocuments papers;
     private final Lists lists;
 
-    ProjectDocumentPages(ProjectAccess access, ReadProject read, ReadPapers papers, Lists lists) {
+    ProjectDocumentPages(ProjectAccess access, ReadProject read, ListProjectDocuments papers, Lists lists) {
         this.access = access;
         this.read = read;
         this.papers = papers;
@@ -35,19 +35,19 @@ class ProjectDocumentPages {
         Project project = access.visible(Ids.of(id, "problem.project-not-found"));
         model.addAttribute("project", read.view(project));
         model.addAttribute("seesWork", access.seesWork(project));
-        RecordList<ProjectPaper> list = lists.of("documents", papers.of(project.id()));
-        list.text("name", ProjectPaper::name)
+        RecordList<ProjectDocument> list = lists.of("documents", papers.of(project.id()));
+        list.text("name", ProjectDocument::name)
                 .searched()
-                .link(ProjectPaper::href)
+                .link(ProjectDocument::href)
                 .drawnBy("project/documents :: file");
-        list.text("purpose", ProjectPaper::use).searched();
-        Column<ProjectPaper> person = list.text("person", ProjectPaper::by).searched();
-        person.below(list.time("date", ProjectPaper::at));
-        list.number("size", ProjectPaper::kilobytes)
+        list.text("purpose", ProjectDocument::use).searched();
+        Column<ProjectDocument> person = list.text("person", ProjectDocument::by).searched();
+        person.below(list.time("date", ProjectDocument::at));
+        list.number("size", ProjectDocument::kilobytes)
                 .heading("project.document.size")
                 .drawnBy("project/documents :: size")
                 .pageOnly();
-        list.text("hash", ProjectPaper::sha256)
+        list.text("hash", ProjectDocument::sha256)
                 .heading("project.document.hash")
                 .drawnBy("project/documents :: hash")
                 .unsorted()

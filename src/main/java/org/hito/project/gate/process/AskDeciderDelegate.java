@@ -22,9 +22,9 @@ class AskDeciderDelegate implements JavaDelegate {
 
     @Override
     public void execute(DelegateExecution execution) {
-        AskDecider.Asked asked = askDecider.execute(ProjectKey.of(execution));
-        execution.setVariable("decider", asked.decider().name());
-        execution.setVariable("itemId", Objects.toString(asked.item(), null));
-        execution.setVariable("opinionRequestId", Objects.toString(asked.request(), null));
+        AskDecider.Routing routing = askDecider.execute(ProjectKey.of(execution));
+        execution.setVariable("decider", routing.decider().name());
+        execution.setVariable("itemId", Objects.toString(routing.item(), null));
+        execution.setVariable("opinionRequestId", Objects.toString(routing.request(), null));
     }
 }

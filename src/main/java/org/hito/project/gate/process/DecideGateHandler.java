@@ -6,7 +6,7 @@ import org.springframework.stereotype.Component;
 @Component
 class DecideGateHandler extends GateHandler<DecideGateForm> {
 
-    DecideGateHandler(GateDesk desk) {
+    DecideGateHandler(GateFormSupport desk) {
         super(desk);
     }
 }

@@ -6,7 +6,7 @@ import org.springframework.stereotype.Component;
 @Component
 class DecideUnmetHandler extends GateHandler<DecideUnmetForm> {
 
-    DecideUnmetHandler(GateDesk desk) {
+    DecideUnmetHandler(GateFormSupport desk) {
         super(desk);
     }
 }

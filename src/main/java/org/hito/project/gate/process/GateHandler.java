@@ -14,9 +14,9 @@ import org.hito.workflow.task.TaskFacts;
 @Irreversible(value = "confirm.cancel-project", field = "decision", option = "KILL")
 abstract class GateHandler<F extends GateForm> implements FormHandler<F> {
 
-    private final GateDesk desk;
+    private final GateFormSupport desk;
 
-    GateHandler(GateDesk desk) {
+    GateHandler(GateFormSupport desk) {
         this.desk = desk;
     }
 
@@ -48,6 +48,6 @@ abstract class GateHandler<F extends GateForm> implements FormHandler<F> {
 
     @Override
     public Map<String, Object> submitted(TaskFacts task, F form) {
-        return desk.decided(task, form.decision(), form.until(), form.grounds());
+        return desk.submit(task, form.decision(), form.until(), form.grounds());
     }
 }

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.hito.project.assessment.GateDecisions;
-import org.hito.project.document.ProjectWords;
+import org.hito.project.document.ProjectTexts;
 import org.hito.project.register.GateDeciders;
 import org.hito.project.register.GateRule;
 import org.hito.project.register.Project;
@@ -28,14 +28,14 @@ class ProjectAside implements TaskAside {
     private final Projects projects;
     private final GateDecisions decisions;
     private final GateDeciders deciders;
-    private final ProjectWords words;
+    private final ProjectTexts words;
     private final MessageSource messages;
 
     ProjectAside(
             Projects projects,
             GateDecisions decisions,
             GateDeciders deciders,
-            ProjectWords words,
+            ProjectTexts words,
             MessageSource messages) {
         this.projects = projects;
         this.decisions = decisions;

@@ -64,7 +64,7 @@ class ProjectTasks implements TaskScopes {
     }
 
     @Override
-    public List<String> instead(String process, String businessKey, String element) {
+    public List<String> audienceOverride(String process, String businessKey, String element) {
         return ProjectModels.DECISIONS.contains(element)
                 ? deciders.of(projects.get(UUID.fromString(businessKey))).keys()
                 : List.of();

@@ -57,7 +57,7 @@ class GroupPages {
                 .unsorted()
                 .pageOnly();
         list.text("project-names", it -> it.projects().stream()
-                        .map(GroupViews.Carried::name)
+                        .map(GroupViews.GroupProject::name)
                         .toList())
                 .heading("export.column.projects")
                 .drawnBy("project/groups :: projects")

@@ -21,7 +21,7 @@ class GroupViews implements ApiView<WorkingGroup, GroupViews.GroupView> {
     record Member(String username, String displayName) {}
 
     @Schema(name = "Carried")
-    record Carried(UUID id, String name) {}
+    record GroupProject(UUID id, String name) {}
 
     /** @param closedAt when the group stopped taking new projects, or null */
     record GroupView(
@@ -30,7 +30,7 @@ class GroupViews implements ApiView<WorkingGroup, GroupViews.GroupView> {
             String theme,
             String purpose,
             List<Member> members,
-            List<Carried> projects,
+            List<GroupProject> projects,
             @Nullable Instant closedAt) {}
 
     private final ProjectAccess access;
@@ -64,7 +64,7 @@ class GroupViews implements ApiView<WorkingGroup, GroupViews.GroupView> {
                         .sorted(Comparator.comparing(Member::displayName))
                         .toList(),
                 projects.ofGroup(group.id()).entrySet().stream()
-                        .map(it -> new Carried(it.getKey(), it.getValue()))
+                        .map(it -> new GroupProject(it.getKey(), it.getValue()))
                         .toList(),
                 group.closedAt());
     }

@@ -41,7 +41,7 @@ class WorkingGroupPages {
 
     @GetMapping
     String group(@PathVariable String id, Model model) {
-        WorkingGroup group = seen(id);
+        WorkingGroup group = visibleGroup(id);
         Initiative initiative = initiatives.get(group.initiative());
         model.addAttribute("group", groups.view(group));
         model.addAttribute("initiativeName", initiative.name());
@@ -51,7 +51,7 @@ class WorkingGroupPages {
         return "project/group";
     }
 
-    private WorkingGroup seen(String id) {
+    private WorkingGroup visibleGroup(String id) {
         return access.group(Ids.of(id, "problem.group-not-found"));
     }
 }

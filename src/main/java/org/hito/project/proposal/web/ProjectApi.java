@@ -8,7 +8,7 @@ import org.hito.project.document.ProjectView;
 import org.hito.project.document.ReadProject;
 import org.hito.project.register.ProjectList;
 import org.hito.project.register.ProjectSummary;
-import org.hito.project.register.web.AskedProjects;
+import org.hito.project.register.web.ProjectQuery;
 import org.jspecify.annotations.Nullable;
 import org.springdoc.core.annotations.ParameterObject;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -31,7 +31,7 @@ class ProjectApi {
     @GetMapping("/api/projects")
     @Operation(summary = "List projects")
     PageOf<ProjectSummary> list(
-            @ParameterObject AskedProjects asked,
+            @ParameterObject ProjectQuery asked,
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {
         int rows = PageLimit.of(limit);

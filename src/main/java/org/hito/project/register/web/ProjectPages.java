@@ -50,13 +50,13 @@ class ProjectPages {
 
     @GetMapping("/projects")
     String all(
-            AskedProjects asked,
+            ProjectQuery asked,
             @RequestParam(required = false) @Nullable String called,
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable String groupsAfter,
             Model model) {
         InitiativeChoice homes =
-                list.homes(asked.filter().map(ProjectFilter::initiative).orElse(null), called);
+                list.initiativeChoices(asked.filter().map(ProjectFilter::initiative).orElse(null), called);
         Optional<String> chosen = homes.urlOfSingleMatch("/projects");
         if (chosen.isPresent()) {
             return "redirect:" + chosen.get();
@@ -70,7 +70,7 @@ class ProjectPages {
     @GetMapping("/initiatives/{id}/projects")
     String ofInitiative(
             @PathVariable String id,
-            AskedProjects asked,
+            ProjectQuery asked,
             @RequestParam(required = false) @Nullable String after,
             Model model) {
         UUID initiative = Ids.ofInitiative(id);
@@ -83,7 +83,7 @@ class ProjectPages {
         return "project/of-initiative";
     }
 
-    private void show(AskedProjects asked, @Nullable String after, Model model) {
+    private void show(ProjectQuery asked, @Nullable String after, Model model) {
         Optional<ProjectFilter> filter = asked.filter();
         boolean oneStage = filter.map(ProjectFilter::stage).isPresent();
         ListExport.offer(model, "projects", next -> filter.map(it -> list.page(it, next, PageLimit.MAX))

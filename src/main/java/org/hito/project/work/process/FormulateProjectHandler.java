@@ -11,7 +11,7 @@ import org.hito.project.register.Budget;
 import org.hito.project.register.BudgetPart.Purpose;
 import org.hito.project.register.Projects;
 import org.hito.project.register.process.ProjectKey;
-import org.hito.project.register.process.Told;
+import org.hito.project.register.process.CriteriaAnswers;
 import org.hito.project.work.WorkOnProject;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.FormHandler;
@@ -84,9 +84,9 @@ class FormulateProjectHandler implements FormHandler<FormulateProjectForm> {
     @Override
     public Map<String, Object> submitted(TaskFacts task, FormulateProjectForm form) {
         UUID project = ProjectKey.of(task);
-        work.told(
+        work.storeAnswers(
                 project,
-                Told.of(
+                CriteriaAnswers.of(
                         form,
                         "objective",
                         "deliverables",

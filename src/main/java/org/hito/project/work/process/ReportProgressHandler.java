@@ -5,7 +5,7 @@ import java.util.UUID;
 import org.hito.project.register.Deliverable.Progress;
 import org.hito.project.register.Projects;
 import org.hito.project.register.process.ProjectKey;
-import org.hito.project.register.process.Told;
+import org.hito.project.register.process.CriteriaAnswers;
 import org.hito.project.work.WorkOnProject;
 import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.FormPrefill;
@@ -49,7 +49,7 @@ class ReportProgressHandler implements FormHandler<ReportProgressForm> {
     @Override
     public Map<String, Object> submitted(TaskFacts task, ReportProgressForm form) {
         UUID project = ProjectKey.of(task);
-        work.told(project, Told.of(form, "deliverables", "remarks", "evidence"));
+        work.storeAnswers(project, CriteriaAnswers.of(form, "deliverables", "remarks", "evidence"));
         work.progress(
                 project,
                 form.deliverables().stream()

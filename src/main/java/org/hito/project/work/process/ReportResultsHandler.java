@@ -6,7 +6,7 @@ import org.hito.project.register.ExpectedResult;
 import org.hito.project.register.ExpectedResult.Measured;
 import org.hito.project.register.Projects;
 import org.hito.project.register.process.ProjectKey;
-import org.hito.project.register.process.Told;
+import org.hito.project.register.process.CriteriaAnswers;
 import org.hito.project.work.WorkOnProject;
 import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.FormPrefill;
@@ -50,7 +50,7 @@ class ReportResultsHandler implements FormHandler<ReportResultsForm> {
     @Override
     public Map<String, Object> submitted(TaskFacts task, ReportResultsForm form) {
         UUID project = ProjectKey.of(task);
-        work.told(project, Told.of(form, "results", "lessons", "continuation", "evidence"));
+        work.storeAnswers(project, CriteriaAnswers.of(form, "results", "lessons", "continuation", "evidence"));
         work.measure(
                 project,
                 form.results().stream()

@@ -74,7 +74,7 @@ class ReviseIdeaHandler implements FormHandler<ReviseIdeaForm> {
     @Override
     public Map<String, Object> submitted(TaskFacts task, ReviseIdeaForm form) {
         UUID project = ProjectKey.of(task);
-        work.told(project, Map.of("strategicFit", form.strategicFit(), "firmsInterest", form.firmsInterest()));
+        work.storeAnswers(project, Map.of("strategicFit", form.strategicFit(), "firmsInterest", form.firmsInterest()));
         work.revise(
                 project,
                 idea -> idea.revised(form.summary(), form.targetPublic(), form.intervention(), form.bottleneck()),

@@ -3,7 +3,7 @@ package org.hito.project.work.process;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.project.register.process.ProjectKey;
-import org.hito.project.register.process.Told;
+import org.hito.project.register.process.CriteriaAnswers;
 import org.hito.project.work.WorkOnProject;
 import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.TaskFacts;
@@ -22,7 +22,7 @@ class ScreenProjectHandler implements FormHandler<ScreenProjectForm> {
     @Override
     public Map<String, Object> submitted(TaskFacts task, ScreenProjectForm form) {
         UUID project = ProjectKey.of(task);
-        work.told(project, Told.of(form, "findings", "evidence"));
+        work.storeAnswers(project, CriteriaAnswers.of(form, "findings", "evidence"));
         work.screened(project);
         return Map.of();
     }

@@ -1,0 +1,45 @@
+package org.hito.project.assessment;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.hito.project.register.Gate;
+import org.hito.project.register.Project;
+
+/** The mandatory criteria of each gate. Any unmet criterion blocks the project. */
+public final class MandatoryGateCriteria {
+
+    /** Every project needs a contribution from a firm (Q37). */
+    static final String FIRM_CONTRIBUTION = "firmContribution";
+
+    /** No lapsed condition of the council's approval freezes the money that the gate would release. */
+    static final String CONDITIONS_KEPT = "conditionsKept";
+
+    private static final Map<Gate, List<String>> TICKS = Map.of(
+            Gate.G0, List.of(),
+            Gate.G1, List.of("answersBottleneck", "severalFirms", "eligibleFirms"),
+            Gate.G2, List.of("ownersAgreed", "noMoneyToFirms"),
+            Gate.G3, List.of("spendingRecorded"),
+            Gate.G4, List.of("accountsClosed"));
+
+    private MandatoryGateCriteria() {}
+
+    /**
+     * Returns the keys of the unmet criteria at the project's next gate, in form order.
+     *
+     * @param firmGives whether a firm has pledged a contribution to the project
+     */
+    public static List<String> unmet(Project project, Map<String, String> answers, boolean firmGives) {
+        List<String> unmet = new ArrayList<>(TICKS.getOrDefault(project.gate(), List.of()).stream()
+                .filter(it -> !"true".equals(answers.get(it)))
+                .toList());
+        if (project.gate() == Gate.G2 && !firmGives) {
+            unmet.add(FIRM_CONTRIBUTION);
+        }
+        // At G2 the council itself decides again whether a project that it stopped may continue.
+        if (project.gate().compareTo(Gate.G2) > 0 && project.stopped()) {
+            unmet.add(CONDITIONS_KEPT);
+        }
+        return unmet;
+    }
+}

@@ -1,0 +1,65 @@
+package org.hito.project.document;
+
+import java.util.Arrays;
+import java.util.List;
+import org.hito.project.register.Gate;
+import org.hito.project.register.GateOutcome;
+import org.hito.project.register.ProjectStatus;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A project's progress through its five gates, for display: the gates passed, the current gate, and the latest decision at
+ * each.
+ */
+public record GateProgress(List<GateStep> legs) {
+
+    /** A gate's position relative to the project's current gate. */
+    public enum Place {
+        PASSED,
+        HERE,
+        AHEAD
+    }
+
+    /**
+     * @param status the project's status at its current gate, or the outcome with which it passed an earlier gate
+     * @param last the latest decision at this gate, or null
+     * @param times the number of decisions at this gate
+     */
+    public record GateStep(Gate gate, Place place, String status, ProjectView.@Nullable Decision last, int times) {}
+
+    /** Whether the project was cancelled, so that it will not reach the remaining gates. */
+    public boolean stopped() {
+        return legs.stream().anyMatch(it -> it.status().equals(ProjectStatus.KILLED.name()));
+    }
+
+    public static GateProgress of(ProjectView project) {
+        return new GateProgress(legs(project.gate(), project.status(), project.decisions()));
+    }
+
+    static List<GateStep> legs(Gate now, ProjectStatus status, List<ProjectView.Decision> decisions) {
+        return Arrays.stream(Gate.values())
+                .map(gate -> leg(
+                        gate,
+                        place(gate, now, status),
+                        status,
+                        decisions.stream().filter(it -> it.gate() == gate).toList()))
+                .toList();
+    }
+
+    private static GateStep leg(Gate gate, Place place, ProjectStatus status, List<ProjectView.Decision> here) {
+        String shown =
+                switch (place) {
+                    case PASSED -> GateOutcome.GO.name();
+                    case HERE -> status.name();
+                    case AHEAD -> "PENDING";
+                };
+        return new GateStep(gate, place, shown, here.isEmpty() ? null : here.get(here.size() - 1), here.size());
+    }
+
+    private static Place place(Gate gate, Gate now, ProjectStatus status) {
+        if (status == ProjectStatus.CLOSED || gate.ordinal() < now.ordinal()) {
+            return Place.PASSED;
+        }
+        return gate == now ? Place.HERE : Place.AHEAD;
+    }
+}

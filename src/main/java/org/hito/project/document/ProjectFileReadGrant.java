@@ -1,0 +1,80 @@
+package org.hito.project.document;
+
+import java.util.Collection;
+import java.util.Set;
+import java.util.UUID;
+import org.hito.council.round.RoundAccess;
+import org.hito.document.DocumentView;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.document.ReadGrant;
+import org.hito.platform.CurrentUser;
+import org.hito.platform.RequestCache;
+import org.hito.project.register.ProjectSheet;
+import org.hito.project.register.ProjectSheets;
+import org.hito.project.register.Projects;
+import org.hito.project.register.WorkingGroups;
+import org.springframework.stereotype.Component;
+
+/**
+ * Lets members of a working group read the files of their projects, and members of a body read the files submitted to it
+ * with a project.
+ */
+@Component
+class ProjectFileReadGrant implements ReadGrant {
+
+    private final Projects projects;
+    private final ProjectFiles files;
+    private final ProjectSheets sheets;
+    private final SheetContent content;
+    private final WorkingGroups groups;
+    private final InitiativeAccess access;
+    private final RoundAccess rounds;
+    private final CurrentUser currentUser;
+
+    ProjectFileReadGrant(
+            Projects projects,
+            ProjectFiles files,
+            ProjectSheets sheets,
+            SheetContent content,
+            WorkingGroups groups,
+            InitiativeAccess access,
+            RoundAccess rounds,
+            CurrentUser currentUser) {
+        this.projects = projects;
+        this.files = files;
+        this.sheets = sheets;
+        this.content = content;
+        this.groups = groups;
+        this.access = access;
+        this.rounds = rounds;
+        this.currentUser = currentUser;
+    }
+
+    @Override
+    public boolean mayRead(DocumentView document) {
+        UUID person = currentUser.person();
+        return ofGroup(document, groups.groupsOf(person), person) || submittedTo(access.bodiesOf(person), document);
+    }
+
+    private boolean ofGroup(DocumentView document, Collection<UUID> mine, UUID person) {
+        return !mine.isEmpty()
+                && projects.carriedBy(document.initiative(), mine).stream()
+                        .anyMatch(it -> document.uploadedBy().equals(person) || files.contains(it, document.id()));
+    }
+
+    private record SheetsBefore(UUID initiative, Set<UUID> bodies) {}
+
+    /**
+     * Whether the file was submitted to one of these bodies. Recused members pass here and are stopped by the rule that
+     * hides the initiative's files from them.
+     */
+    private boolean submittedTo(Set<UUID> bodies, DocumentView document) {
+        return RequestCache.read(
+                        new SheetsBefore(document.initiative(), bodies),
+                        () -> sheets.submittedTo(document.initiative(), bodies))
+                .stream()
+                .filter(it -> content.listsFile(it, document.id()))
+                .map(ProjectSheet::item)
+                .anyMatch(item -> item == null || rounds.mayReadDocuments(item));
+    }
+}

@@ -1,0 +1,35 @@
+package org.hito.project.gate;
+
+import org.hito.project.register.SeparationOfDuties;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.context.event.EventListener;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
+
+/** Reassigns open gate tasks to their current deciders every hour, and at startup because the settings may have changed. */
+@Component
+class GateReassignmentJob {
+
+    private static final Logger LOG = LoggerFactory.getLogger(GateReassignmentJob.class);
+
+    private final ReassignGates passOn;
+    private final SeparationOfDuties byTwo;
+
+    GateReassignmentJob(ReassignGates passOn, SeparationOfDuties byTwo) {
+        this.passOn = passOn;
+        this.byTwo = byTwo;
+    }
+
+    @EventListener
+    void start(ApplicationReadyEvent event) {
+        byTwo.deciderProblem()
+                .ifPresent(it -> LOG.warn("hito.projects.gate-decider={} is left aside: {}", byTwo.name(), it.words()));
+    }
+
+    @Scheduled(fixedDelayString = "1h")
+    void passOnGates() {
+        passOn.execute();
+    }
+}

@@ -1,0 +1,139 @@
+package org.hito.project.gate;
+
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.hito.audit.AuditLog;
+import org.hito.council.condition.ConditionLapsed;
+import org.hito.council.condition.LapseResolved;
+import org.hito.council.round.RoundAdjourned;
+import org.hito.council.round.RoundClosed;
+import org.hito.council.round.RoundResumed;
+import org.hito.council.rule.Outcome;
+import org.hito.project.gate.DecideGate.Verdict;
+import org.hito.project.register.GateOutcome;
+import org.hito.project.register.Project;
+import org.hito.project.register.ProjectModels;
+import org.hito.project.register.ProjectSheets;
+import org.hito.project.register.ProjectAuditWriter;
+import org.hito.project.register.Projects;
+import org.hito.project.register.Stop;
+import org.hito.workflow.engine.Processes;
+import org.springframework.context.event.EventListener;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/**
+ * Applies a council's decisions to the project concerned, in the transaction of the decision. Matters without a project
+ * sheet are ignored.
+ */
+@Component
+class ProjectCouncilListener {
+
+    private final Projects projects;
+    private final ProjectSheets sheets;
+    private final DecideGate decideGate;
+    private final Processes processes;
+    private final AuditLog auditLog;
+
+    ProjectCouncilListener(
+            Projects projects, ProjectSheets sheets, DecideGate decideGate, Processes processes, AuditLog auditLog) {
+        this.projects = projects;
+        this.sheets = sheets;
+        this.decideGate = decideGate;
+        this.processes = processes;
+        this.auditLog = auditLog;
+    }
+
+    @EventListener
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void on(RoundClosed event) {
+        sheets.ofItem(event.item())
+                .ifPresent(sheet -> decideGate.execute(
+                        sheet.project(),
+                        new Verdict(outcome(event.outcome()), null, reason(event), null, event.item())));
+    }
+
+    /** Joins the members' remarks, each with its institution. The matter itself already shows that the council decided. */
+    private static String reason(RoundClosed event) {
+        return event.remarks().stream()
+                .filter(it -> !it.grounds().isBlank())
+                .map(it -> it.institution() + ": " + it.grounds())
+                .collect(Collectors.joining("\n"));
+    }
+
+    private static GateOutcome outcome(Outcome resolution) {
+        return switch (resolution) {
+            case APPROVED, APPROVED_WITH_CONDITIONS -> GateOutcome.GO;
+            case RETURNED -> GateOutcome.RECYCLE;
+            case REJECTED -> GateOutcome.KILL;
+        };
+    }
+
+    @EventListener
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void on(RoundAdjourned event) {
+        adjourned(event.item(), true);
+    }
+
+    @EventListener
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void on(RoundResumed event) {
+        adjourned(event.item(), false);
+    }
+
+    private void adjourned(UUID item, boolean held) {
+        sheets.ofItem(item)
+                .ifPresent(sheet -> projects.change(sheet.project(), project -> {
+                    project.adjourned(held);
+                    auditLog.record(ProjectAuditWriter.moved(project, held ? "project.put-off" : "project.taken-up")
+                            .with("item", item.toString()));
+                    return project;
+                }));
+    }
+
+    /** A condition of the approval was not met by its deadline: spending stops, and no gate releases more money. */
+    @EventListener
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void on(ConditionLapsed event) {
+        sheets.ofItem(event.item()).ifPresent(sheet -> {
+            projects.changeEvenIfInactive(sheet.project(), project -> {
+                project.stop(new Stop(event.condition(), event.text()));
+                return record(project, "project.money-stopped", event.condition(), event.text());
+            });
+            sendGateMessage("project.money-stopped", sheet.project());
+        });
+    }
+
+    /** A lapsed condition was met late or waived: the money is unfrozen, unless another condition also freezes it. */
+    @EventListener
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void on(LapseResolved event) {
+        sheets.ofItem(event.item()).ifPresent(sheet -> {
+            boolean freed = projects.changeEvenIfInactive(sheet.project(), project -> {
+                boolean last = project.liftStop(event.condition());
+                record(project, last ? "project.stop-over" : "project.stop-less", event.condition(), event.text());
+                return last;
+            });
+            if (freed) {
+                sendGateMessage("project.money-freed", sheet.project());
+            }
+        });
+    }
+
+    private Project record(Project project, String event, UUID condition, String text) {
+        auditLog.record(ProjectAuditWriter.of(project, event)
+                .with("condition", condition.toString())
+                .with("text", text));
+        return project;
+    }
+
+    /**
+     * Sends a message to the gate process, so that a gate awaiting the director is assessed again with the project's current
+     * state.
+     */
+    private void sendGateMessage(String message, UUID project) {
+        processes.tell(message, ProjectModels.GATE, project.toString(), Map.of());
+    }
+}

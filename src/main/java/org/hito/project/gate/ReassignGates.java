@@ -1,0 +1,72 @@
+package org.hito.project.gate;
+
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.hito.audit.AuditLog;
+import org.hito.identity.community.SettingChanged;
+import org.hito.initiative.DirectorChanged;
+import org.hito.project.register.GateDeciders;
+import org.hito.project.register.GateDeciders.Decider;
+import org.hito.project.register.Project;
+import org.hito.project.register.ProjectModels;
+import org.hito.project.register.ProjectAuditWriter;
+import org.hito.project.register.Projects;
+import org.hito.workflow.task.InboxTasks;
+import org.hito.workflow.task.TaskRow;
+import org.springframework.context.event.EventListener;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/**
+ * Reassigns open gate tasks to their current deciders. A setting, a seat or the director may have changed since the gate was
+ * reached, and no task should wait for a person who may not decide it.
+ */
+@Component
+public class ReassignGates {
+
+    private final InboxTasks tasks;
+    private final Projects projects;
+    private final GateDeciders deciders;
+    private final AuditLog auditLog;
+
+    ReassignGates(InboxTasks tasks, Projects projects, GateDeciders deciders, AuditLog auditLog) {
+        this.tasks = tasks;
+        this.projects = projects;
+        this.deciders = deciders;
+        this.auditLog = auditLog;
+    }
+
+    /** The new or the previous director may be the author of a waiting project. */
+    @EventListener
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void on(DirectorChanged event) {
+        waiting().filter(it -> event.initiative().equals(it.initiative())).forEach(this::reassign);
+    }
+
+    /** The community may have turned on separation of duties or named another decider. */
+    @EventListener
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void on(SettingChanged event) {
+        execute();
+    }
+
+    @Transactional
+    public void execute() {
+        waiting().forEach(this::reassign);
+    }
+
+    private Stream<TaskRow> waiting() {
+        return tasks.openAt(ProjectModels.GATE, ProjectModels.DECISIONS).stream();
+    }
+
+    private void reassign(TaskRow task) {
+        Project project = projects.get(UUID.fromString(task.businessKey()));
+        Decider decider = deciders.of(project);
+        if (tasks.address(task, decider.keys())) {
+            auditLog.record(ProjectAuditWriter.of(project, "project.gate-passed-on")
+                    .with("gate", project.gate().name())
+                    .with("gateDecider", decider.rule().name()));
+        }
+    }
+}

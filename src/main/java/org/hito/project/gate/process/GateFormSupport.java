@@ -1,0 +1,111 @@
+package org.hito.project.gate.process;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.hito.form.FieldError;
+import org.hito.form.FormField;
+import org.hito.form.FormOption;
+import org.hito.form.FormSchema;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.CurrentUser;
+import org.hito.project.gate.DecideGate;
+import org.hito.project.gate.DecideGate.Verdict;
+import org.hito.project.document.GateFindings;
+import org.hito.project.register.GateOutcome;
+import org.hito.project.register.Projects;
+import org.hito.project.register.GateResult;
+import org.hito.project.register.process.ProjectKey;
+import org.hito.workflow.task.Answers;
+import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.TaskFacts;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Prefills, validates and submits both gate decision forms. */
+@Component
+class GateFormSupport {
+
+    private static final int LONGEST = 8_000;
+
+    private final GateFindings findings;
+    private final DecideGate decideGate;
+    private final CommunityCalendar calendar;
+    private final CurrentUser currentUser;
+    private final JsonMapper json;
+    private final Projects projects;
+    private final MessageSource messages;
+
+    GateFormSupport(
+            GateFindings findings,
+            DecideGate decideGate,
+            CommunityCalendar calendar,
+            CurrentUser currentUser,
+            JsonMapper json,
+            Projects projects,
+            MessageSource messages) {
+        this.findings = findings;
+        this.decideGate = decideGate;
+        this.calendar = calendar;
+        this.currentUser = currentUser;
+        this.json = json;
+        this.projects = projects;
+        this.messages = messages;
+    }
+
+    FormPrefill prefill(TaskFacts task) {
+        String words = releaseBlockedReason(task).map(it -> it + "\n\n").orElse("") + findings.of(ProjectKey.of(task));
+        return FormPrefill.of(
+                json.createObjectNode().put("findings", words.substring(0, Math.min(words.length(), LONGEST))));
+    }
+
+    /** Names the stage, and labels the option to cancel. Older copies of the form call it "Terminar", which reads as "finish". */
+    FormSchema labelled(TaskFacts task, FormSchema form) {
+        FormOption cancel = new FormOption(GateOutcome.KILL.name(), text("confirm.cancel-project"));
+        FormField decision = form.field("decision").orElseThrow();
+        List<FormOption> options = decision.options().stream()
+                .map(it -> it.value().equals(cancel.value()) ? cancel : it)
+                .toList();
+        String stage = text(
+                "project.under-review",
+                text("Gate." + projects.get(ProjectKey.of(task)).gate()));
+        return form.withChoice(decision.path(), options)
+                .withHelp(decision.path(), (stage + " " + decision.help()).strip());
+    }
+
+    private String text(String key, Object... arguments) {
+        return messages.getMessage(key, arguments, LocaleContextHolder.getLocale());
+    }
+
+    /** Returns the reason why no money may be released now, if any. */
+    private Optional<String> releaseBlockedReason(TaskFacts task) {
+        return decideGate
+                .toRelease(projects.get(ProjectKey.of(task)))
+                .denial()
+                .map(it -> text(it.messageKey(), it.args()));
+    }
+
+    List<FieldError> check(TaskFacts task, Answers answers) {
+        boolean goesOn =
+                answers.text("decision").filter(GateOutcome.GO.name()::equals).isPresent();
+        return goesOn && releaseBlockedReason(task).isPresent()
+                ? List.of(FieldError.byRule("decision", "money-held-back"))
+                : past(answers);
+    }
+
+    private List<FieldError> past(Answers answers) {
+        return answers.day("until").filter(calendar::past).stream()
+                .map(it -> FieldError.notBefore("until", calendar.today()))
+                .toList();
+    }
+
+    Map<String, Object> submit(TaskFacts task, GateOutcome decision, @Nullable LocalDate until, String grounds) {
+        GateResult gateResult = decideGate.execute(
+                ProjectKey.of(task), new Verdict(decision, until, grounds, currentUser.person(), null));
+        return Map.of("gateOutcome", gateResult.fact());
+    }
+}

@@ -1,0 +1,32 @@
+package org.hito.project.money;
+
+import java.math.BigDecimal;
+import java.util.Map;
+import org.hito.platform.ProblemException;
+import org.springframework.http.HttpStatus;
+
+/** Thrown when an expense exceeds the money that the gates have released. It reports the amount left. */
+public class ReleasedMoneyExceeded extends ProblemException {
+
+    private final transient BigDecimal left;
+
+    ReleasedMoneyExceeded(BigDecimal left) {
+        super("problem.beyond-released", left);
+        this.left = left;
+    }
+
+    @Override
+    public String type() {
+        return "beyond-released";
+    }
+
+    @Override
+    public HttpStatus status() {
+        return HttpStatus.CONFLICT;
+    }
+
+    @Override
+    public Map<String, Object> members() {
+        return Map.of("left", left);
+    }
+}

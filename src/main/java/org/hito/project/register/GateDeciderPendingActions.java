@@ -1,0 +1,32 @@
+package org.hito.project.register;
+
+import java.util.List;
+import java.util.Map;
+import org.hito.identity.People;
+import org.hito.identity.Role;
+import org.hito.workflow.task.AwaitedAct;
+import org.hito.workflow.task.AwaitedActs;
+import org.springframework.stereotype.Component;
+
+/** Warns administrators on their start page that the configured gate decider cannot decide. */
+@Component
+class GateDeciderPendingActions implements AwaitedActs {
+
+    private final SeparationOfDuties byTwo;
+    private final People people;
+
+    GateDeciderPendingActions(SeparationOfDuties byTwo, People people) {
+        this.byTwo = byTwo;
+        this.people = people;
+    }
+
+    @Override
+    public List<AwaitedAct> mine() {
+        return people.current().has(Role.ADMINISTRATOR)
+                ? byTwo.deciderProblem().stream()
+                        .map(it -> new AwaitedAct(
+                                "project.gate-decider." + it, Map.of("person", byTwo.name()), "/community"))
+                        .toList()
+                : List.of();
+    }
+}

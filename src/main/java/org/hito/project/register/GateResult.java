@@ -1,0 +1,18 @@
+package org.hito.project.register;
+
+import java.math.BigDecimal;
+
+/**
+ * The effect of a gate decision on a project.
+ *
+ * @param fact the value that the BPMN model reads: an outcome, or {@code CYCLE} if execution continues
+ * @param released the money that the decision released
+ */
+public record GateResult(String fact, BigDecimal released) {
+
+    static final String CYCLE = "CYCLE";
+
+    static GateResult of(GateOutcome outcome) {
+        return new GateResult(outcome.name(), BigDecimal.ZERO);
+    }
+}

@@ -1,0 +1,71 @@
+package org.hito.project.register;
+
+import java.time.Clock;
+import java.util.Map;
+import java.util.UUID;
+import org.hito.audit.AuditLog;
+import org.hito.initiative.InitiativeClosed;
+import org.hito.initiative.InitiativeHeld;
+import org.hito.initiative.InitiativeResumed;
+import org.hito.initiative.ClosureOutcome;
+import org.hito.initiative.ClosureOutcomes;
+import org.hito.workflow.engine.Processes;
+import org.hito.workflow.task.InboxTasks;
+import org.springframework.context.event.EventListener;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/** Suspends, resumes or ends an initiative's projects when the initiative is put on hold, resumed or closed. */
+@Component
+class ProjectInitiativeListener {
+
+    private final Projects projects;
+    private final Processes processes;
+    private final InboxTasks tasks;
+    private final ClosureOutcomes settled;
+    private final AuditLog auditLog;
+    private final Clock clock;
+
+    ProjectInitiativeListener(
+            Projects projects, Processes processes, InboxTasks tasks, ClosureOutcomes settled, AuditLog auditLog, Clock clock) {
+        this.projects = projects;
+        this.processes = processes;
+        this.tasks = tasks;
+        this.settled = settled;
+        this.auditLog = auditLog;
+        this.clock = clock;
+    }
+
+    @EventListener
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void on(InitiativeHeld event) {
+        projects.running(event.initiative()).forEach(it -> processes.suspendBelow(ProjectModels.GATING, it.toString()));
+        tasks.hold(event.initiative(), true);
+    }
+
+    @EventListener
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void on(InitiativeResumed event) {
+        projects.running(event.initiative())
+                .forEach(it -> processes.activateBelow(ProjectModels.GATING, it.toString()));
+        tasks.hold(event.initiative(), false);
+    }
+
+    @EventListener
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void on(InitiativeClosed event) {
+        for (UUID id : projects.running(event.initiative())) {
+            Project project = projects.changeEvenIfInactive(id, it -> {
+                it.kill(clock.instant());
+                return it;
+            });
+            ClosureOutcome how = settled.of(event.initiative(), id);
+            auditLog.record(
+                    how != null && how.fate() == ClosureOutcome.Fate.HANDED_OVER
+                            ? ProjectAuditWriter.moved(project, "project.handed-over").with("keeper", how.keeper())
+                            : ProjectAuditWriter.moved(project, "project.ended-with-initiative"));
+            processes.tell("initiative.withdrawn", ProjectModels.GATING, id.toString(), Map.of());
+        }
+    }
+}

@@ -1,0 +1,90 @@
+package org.hito.project.register;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import org.hito.platform.StateConflict;
+import org.hito.project.register.BudgetPart.Purpose;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A project's current gate and status.
+ *
+ * @param gate the gate that it is approaching, or its last gate if it has ended
+ * @param recycled whether a gate sent it back to this stage
+ */
+record ProjectState(
+        Gate gate, ProjectStatus status, boolean recycled, @Nullable LocalDate heldUntil, @Nullable Instant endedAt) {
+
+    static final ProjectState BEGINNING = new ProjectState(Gate.G0, ProjectStatus.ACTIVE, false, null, null);
+
+    void mustBeBefore(Gate expected) {
+        mustBe(ProjectStatus.ACTIVE);
+        if (gate != expected) {
+            throw StateConflict.harmless("problem.project-moved");
+        }
+    }
+
+    void mustBe(ProjectStatus expected) {
+        if (status != expected) {
+            throw new StateConflict("problem.project-is." + status);
+        }
+    }
+
+    /** Returns the purpose of the money that passing the gate releases. */
+    Purpose releasePurpose(boolean cycle) {
+        return switch (gate) {
+            case G0 -> Purpose.SCREENING;
+            case G1 -> Purpose.FORMULATION;
+            case G2 -> Purpose.EXECUTION;
+            default -> cycle ? Purpose.EXECUTION : Purpose.CLOSING;
+        };
+    }
+
+    ProjectState passed() {
+        return new ProjectState(gate, status, false, heldUntil, endedAt);
+    }
+
+    ProjectState sentBack() {
+        return new ProjectState(gate, status, true, heldUntil, endedAt);
+    }
+
+    ProjectState at(Gate next) {
+        return new ProjectState(next, status, recycled, heldUntil, endedAt);
+    }
+
+    ProjectState held(@Nullable LocalDate until) {
+        return new ProjectState(gate, ProjectStatus.HELD, recycled, until, endedAt);
+    }
+
+    ProjectState resumed() {
+        mustBe(ProjectStatus.HELD);
+        return new ProjectState(gate, ProjectStatus.ACTIVE, recycled, null, endedAt);
+    }
+
+    /** Puts the project on hold, without an end date, while its council has adjourned the vote; or ends that hold. */
+    ProjectState adjourned(boolean held) {
+        ProjectStatus next = held ? ProjectStatus.HELD : ProjectStatus.ACTIVE;
+        return running() ? new ProjectState(gate, next, recycled, heldUntil, endedAt) : this;
+    }
+
+    ProjectState closed(Instant at) {
+        return new ProjectState(gate, ProjectStatus.CLOSED, false, null, at);
+    }
+
+    ProjectState killed(Instant at) {
+        return new ProjectState(gate, ProjectStatus.KILLED, recycled, null, at);
+    }
+
+    ProjectState reopened() {
+        mustBe(ProjectStatus.KILLED);
+        return new ProjectState(gate, ProjectStatus.ACTIVE, recycled, null, null);
+    }
+
+    boolean running() {
+        return status == ProjectStatus.ACTIVE || status == ProjectStatus.HELD;
+    }
+
+    ProjectStage stage() {
+        return status == ProjectStatus.CLOSED ? ProjectStage.CLOSED : gate.stage();
+    }
+}

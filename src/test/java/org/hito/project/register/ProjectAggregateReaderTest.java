@@ -1,0 +1,29 @@
+package org.hito.project.register;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.hito.testing.DemoTest;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+
+@DemoTest
+class ProjectAggregateReaderTest {
+
+    @Autowired
+    ProjectRepository repository;
+
+    @Autowired
+    ProjectAggregateReader whole;
+
+    /** The projects of the demonstration stand at every gate, so that each list of theirs has something somewhere. */
+    @Test
+    void reads_what_the_repository_has_stored() {
+        List<Project> stored = repository.findAll();
+
+        assertThat(stored).hasSizeGreaterThanOrEqualTo(12).allSatisfy(it -> assertThat(whole.all(List.of(it.id())))
+                .singleElement()
+                .usingRecursiveComparison()
+                .isEqualTo(it));
+    }
+}
