@@ -18,10 +18,10 @@ import org.springframework.http.HttpStatus;
         status = HttpStatus.CREATED,
         customPage = true,
         transactional = false)
-public class AddCommunity implements InputCommand<None, AddCommunity.SentCommunity, Neighbour> {
+public class AddCommunity implements InputCommand<None, AddCommunity.AddCommunityRequest, Neighbour> {
 
     @Schema(name = "SentCommunity")
-    public record SentCommunity(@Nullable String address) {}
+    public record AddCommunityRequest(@Nullable String address) {}
 
     private final Neighbours neighbours;
 
@@ -35,7 +35,7 @@ public class AddCommunity implements InputCommand<None, AddCommunity.SentCommuni
     }
 
     @Override
-    public Neighbour execute(None subject, SentCommunity input, InputCheck check) {
+    public Neighbour execute(None subject, AddCommunityRequest input, InputCheck check) {
         return neighbours.name(input.address());
     }
 

@@ -16,7 +16,7 @@ final class CommunityAddress {
     private CommunityAddress() {}
 
     /** Returns the URL of a community's JSON data, given the address of its server or public page. */
-    static String data(@Nullable String typed) {
+    static String dataUrl(@Nullable String typed) {
         String address = typed == null ? "" : typed.strip();
         try {
             URI uri = URI.create(address);

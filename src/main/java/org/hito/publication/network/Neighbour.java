@@ -19,7 +19,7 @@ public record Neighbour(
         String address,
         @Nullable Instant askedAt,
         @Nullable Instant toldAt,
-        @Nullable ToldByCommunity told,
+        @Nullable CommunitySnapshot told,
         @Nullable String trouble) {
 
     /** Returns the URL of the community's public HTML page. */

@@ -59,14 +59,14 @@ class NeighbourTable {
                 == 1;
     }
 
-    void told(UUID id, ToldByCommunity told, Instant at) {
+    void storeFetched(UUID id, CommunitySnapshot told, Instant at) {
         jdbc.sql("UPDATE publication_neighbour SET told = ?, told_at = ?, trouble = NULL WHERE id = ?")
                 .params(json.writeValueAsString(told), Timestamp.from(at), id)
                 .update();
     }
 
     /** Records a failed fetch. The earlier data and their date remain. */
-    void silent(UUID id, String trouble) {
+    void storeFailure(UUID id, String trouble) {
         jdbc.sql("UPDATE publication_neighbour SET trouble = ? WHERE id = ?")
                 .params(trouble, id)
                 .update();

@@ -32,7 +32,7 @@ public class Neighbours {
     private static final Duration A_MOMENT = Duration.ofSeconds(10);
 
     private final NeighbourTable table;
-    private final AskCommunity ask;
+    private final CommunityClient ask;
     private final People people;
     private final AuditLog auditLog;
     private final TransactionTemplate transaction;
@@ -40,7 +40,7 @@ public class Neighbours {
 
     Neighbours(
             NeighbourTable table,
-            AskCommunity ask,
+            CommunityClient ask,
             People people,
             AuditLog auditLog,
             TransactionTemplate transaction,
@@ -66,7 +66,7 @@ public class Neighbours {
     /** Adds another community and fetches its data at once. */
     public Neighbour name(@Nullable String typed) {
         UUID by = people.current().id();
-        String address = CommunityAddress.data(typed);
+        String address = CommunityAddress.dataUrl(typed);
         UUID id = UUID.randomUUID();
         transaction.executeWithoutResult(status -> {
             if (table.all().size() >= MOST) {
@@ -93,7 +93,7 @@ public class Neighbours {
     }
 
     /** Fetches one community again, for example after its server was fixed. Rate-limited to protect that server. */
-    public Neighbour readAgain(UUID id) {
+    public Neighbour refresh(UUID id) {
         read(table.find(id).orElseThrow(() -> new NotFound("problem.community-not-found")), A_MOMENT);
         return table.find(id).orElseThrow(() -> new NotFound("problem.community-not-found"));
     }
@@ -109,9 +109,9 @@ public class Neighbours {
             return;
         }
         try {
-            table.told(it.id(), ask.at(it.address()), now);
-        } catch (Unreadable silent) {
-            table.silent(it.id(), silent.key());
+            table.storeFetched(it.id(), ask.fetch(it.address()), now);
+        } catch (CommunityUnreadable silent) {
+            table.storeFailure(it.id(), silent.key());
         }
     }
 }

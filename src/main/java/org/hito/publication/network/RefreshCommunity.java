@@ -27,7 +27,7 @@ public class RefreshCommunity implements ButtonCommand<NeighbourId, Neighbour> {
 
     @Override
     public Neighbour execute(NeighbourId neighbour) {
-        return neighbours.readAgain(neighbour.id());
+        return neighbours.refresh(neighbour.id());
     }
 
     @Override

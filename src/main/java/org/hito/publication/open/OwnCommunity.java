@@ -4,21 +4,21 @@ import java.util.Objects;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CommunityProfile;
 import org.hito.publication.open.PublicCommunity.Ended;
-import org.hito.publication.open.PublicCommunity.Told;
+import org.hito.publication.open.PublicCommunity.PublicInitiative;
 import org.hito.publication.version.PageVersion;
-import org.hito.publication.version.Versions;
+import org.hito.publication.version.PageVersions;
 import org.springframework.stereotype.Component;
 
 /** Assembles this community's current public data. */
 @Component
 public class OwnCommunity {
 
-    private final Versions versions;
+    private final PageVersions pageVersions;
     private final CommunityCalendar calendar;
     private final CommunityProfile community;
 
-    OwnCommunity(Versions versions, CommunityCalendar calendar, CommunityProfile community) {
-        this.versions = versions;
+    OwnCommunity(PageVersions pageVersions, CommunityCalendar calendar, CommunityProfile community) {
+        this.pageVersions = pageVersions;
         this.calendar = calendar;
         this.community = community;
     }
@@ -26,23 +26,23 @@ public class OwnCommunity {
     public PublicCommunity now() {
         return PublicCommunity.of(
                 community.name(),
-                versions.published().stream().map(this::told).toList(),
-                versions.ended().stream().map(this::ended).toList());
+                pageVersions.published().stream().map(this::publicInitiative).toList(),
+                pageVersions.ended().stream().map(this::ended).toList());
     }
 
     private Ended ended(PageVersion it) {
-        Told told = told(it);
+        PublicInitiative publicInitiative = publicInitiative(it);
         return new Ended(
-                told.id(),
-                told.path(),
+                publicInitiative.id(),
+                publicInitiative.path(),
                 calendar.dayOf(Objects.requireNonNull(it.endedAt())),
-                told.approvedOn(),
-                told.digest(),
-                told.page());
+                publicInitiative.approvedOn(),
+                publicInitiative.digest(),
+                publicInitiative.page());
     }
 
-    private Told told(PageVersion it) {
-        return new Told(
+    private PublicInitiative publicInitiative(PageVersion it) {
+        return new PublicInitiative(
                 it.initiative(),
                 "/public/initiatives/" + it.initiative(),
                 calendar.dayOf(Objects.requireNonNull(it.decidedAt())),

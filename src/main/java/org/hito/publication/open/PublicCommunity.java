@@ -21,7 +21,7 @@ public record PublicCommunity(
         String community,
         @Nullable LocalDate on,
         CommunityTotals totals,
-        List<Told> initiatives,
+        List<PublicInitiative> initiatives,
         List<Ended> ended) {
 
     public static final String SCHEMA = "urn:hito:public-community:1";
@@ -30,13 +30,13 @@ public record PublicCommunity(
      * @param path the path of its page, relative to the community's address
      * @param digest the SHA-256 hash of {@code page} as canonical JSON (RFC 8785)
      */
-    public record Told(UUID id, String path, LocalDate approvedOn, String digest, PublicPage page) {}
+    public record PublicInitiative(UUID id, String path, LocalDate approvedOn, String digest, PublicPage page) {}
 
     /** The last public page of an initiative that has ended. */
     public record Ended(
             UUID id, String path, LocalDate endedOn, LocalDate approvedOn, String digest, PublicPage page) {}
 
-    static PublicCommunity of(String community, List<Told> initiatives, List<Ended> ended) {
+    static PublicCommunity of(String community, List<PublicInitiative> initiatives, List<Ended> ended) {
         return new PublicCommunity(
                 SCHEMA,
                 community,

@@ -69,7 +69,7 @@ public record PublicIndicator(
                 .orElse(targets.isEmpty() ? null : targets.get(targets.size() - 1));
     }
 
-    public IndicatorPicture picture() {
-        return IndicatorPicture.of(this);
+    public PublicIndicatorChart picture() {
+        return PublicIndicatorChart.of(this);
     }
 }

@@ -21,5 +21,5 @@ public record PublicPage(
         String join,
         String contact,
         LocalDate on,
-        PublicFigures figures,
+        PublicMetrics figures,
         List<String> organisations) {}

@@ -46,7 +46,7 @@ public class Approvers {
     }
 
     /** Whether the current user may approve or withdraw the version. */
-    boolean answers(PageVersion version) {
+    boolean includesCurrentUser(PageVersion version) {
         return holders.of(of(version)).contains(people.current().id());
     }
 }

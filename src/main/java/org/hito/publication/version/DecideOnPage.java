@@ -21,14 +21,14 @@ import org.springframework.transaction.annotation.Transactional;
 public class DecideOnPage {
 
     private final VersionTable table;
-    private final VersionTrail trail;
+    private final VersionAuditWriter auditLog;
     private final Notices notices;
     private final CurrentUser currentUser;
     private final Clock clock;
 
-    DecideOnPage(VersionTable table, VersionTrail trail, Notices notices, CurrentUser currentUser, Clock clock) {
+    DecideOnPage(VersionTable table, VersionAuditWriter auditLog, Notices notices, CurrentUser currentUser, Clock clock) {
         this.table = table;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.notices = notices;
         this.currentUser = currentUser;
         this.clock = clock;
@@ -40,19 +40,19 @@ public class DecideOnPage {
         PageVersion it = submitted(id);
         Instant now = clock.instant();
         table.published(it.initiative())
-                .ifPresent(before -> table.turn(before.id(), VersionStatus.REPLACED, null, now, null));
-        table.turn(id, VersionStatus.PUBLISHED, currentUser.person(), now, null);
-        trail.record("publication.published", it, now);
-        tell("publication.published", it, "/public/initiatives/" + it.initiative());
+                .ifPresent(before -> table.updateStatus(before.id(), VersionStatus.REPLACED, null, now, null));
+        table.updateStatus(id, VersionStatus.PUBLISHED, currentUser.person(), now, null);
+        auditLog.record("publication.published", it, now);
+        notifyDirector("publication.published", it, "/public/initiatives/" + it.initiative());
     }
 
     @Transactional(propagation = Propagation.MANDATORY)
     public void sendBack(UUID id, String remark) {
         PageVersion it = submitted(id);
         Instant now = clock.instant();
-        table.turn(id, VersionStatus.RETURNED, currentUser.person(), now, remark);
-        trail.returned(it, remark, now);
-        tell("publication.returned", it, "/initiatives/" + it.initiative() + "/publications");
+        table.updateStatus(id, VersionStatus.RETURNED, currentUser.person(), now, remark);
+        auditLog.returned(it, remark, now);
+        notifyDirector("publication.returned", it, "/initiatives/" + it.initiative() + "/publications");
     }
 
     private PageVersion submitted(UUID id) {
@@ -67,7 +67,7 @@ public class DecideOnPage {
         return it;
     }
 
-    private void tell(String event, PageVersion it, String path) {
+    private void notifyDirector(String event, PageVersion it, String path) {
         notices.put(
                 List.of(Notices.key("director", it.initiative())),
                 event,

@@ -19,8 +19,8 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
-import org.hito.publication.page.KnownFigures;
-import org.hito.publication.page.PublicFigures;
+import org.hito.publication.page.PublicMetricsCalculator;
+import org.hito.publication.page.PublicMetrics;
 import org.hito.publication.page.PublicPage;
 import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
@@ -47,9 +47,9 @@ public class PreparePage implements FormCommand<Initiative, PageVersion>, Subjec
 
     private final Initiatives initiatives;
     private final InitiativeAccess access;
-    private final KnownFigures records;
-    private final KnownTexts texts;
-    private final FigureChoices choices;
+    private final PublicMetricsCalculator records;
+    private final PublicPagePrefill texts;
+    private final MetricChoices choices;
     private final VersionTable table;
     private final CurrentUser currentUser;
     private final CommunityCalendar calendar;
@@ -59,9 +59,9 @@ public class PreparePage implements FormCommand<Initiative, PageVersion>, Subjec
     PreparePage(
             Initiatives initiatives,
             InitiativeAccess access,
-            KnownFigures records,
-            KnownTexts texts,
-            FigureChoices choices,
+            PublicMetricsCalculator records,
+            PublicPagePrefill texts,
+            MetricChoices choices,
             VersionTable table,
             CurrentUser currentUser,
             CommunityCalendar calendar,
@@ -176,7 +176,7 @@ public class PreparePage implements FormCommand<Initiative, PageVersion>, Subjec
     }
 
     private PublicPage content(Initiative it, PreparePublicationForm form) {
-        PublicFigures figures = FigureChoices.chosen(
+        PublicMetrics figures = MetricChoices.chosen(
                 records.of(it.id()), Objects.requireNonNullElse(form.figures(), List.<String>of()));
         return new PublicPage(
                 it.name(),

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The form data for preparing a public page.
  *
- * @param figures the selected options of {@link FigureChoices}
+ * @param figures the selected options of {@link MetricChoices}
  * @param organisations the names that may be published
  */
 public record PreparePublicationForm(

@@ -32,7 +32,7 @@ public class SubmitPage implements ButtonCommand<PageVersion, PageVersion> {
     private final InitiativeAccess access;
     private final Approvers approvers;
     private final Processes processes;
-    private final VersionTrail trail;
+    private final VersionAuditWriter auditLog;
     private final Clock clock;
 
     SubmitPage(
@@ -41,14 +41,14 @@ public class SubmitPage implements ButtonCommand<PageVersion, PageVersion> {
             InitiativeAccess access,
             Approvers approvers,
             Processes processes,
-            VersionTrail trail,
+            VersionAuditWriter auditLog,
             Clock clock) {
         this.table = table;
         this.initiatives = initiatives;
         this.access = access;
         this.approvers = approvers;
         this.processes = processes;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.clock = clock;
     }
 
@@ -68,8 +68,8 @@ public class SubmitPage implements ButtonCommand<PageVersion, PageVersion> {
     @Override
     public PageVersion execute(PageVersion it) {
         Instant now = clock.instant();
-        table.turn(it.id(), VersionStatus.TO_APPROVE, null, now, null);
-        trail.record("publication.submitted", it, now);
+        table.updateStatus(it.id(), VersionStatus.TO_APPROVE, null, now, null);
+        auditLog.record("publication.submitted", it, now);
         processes.start(
                 PROCESS,
                 it.id().toString(),

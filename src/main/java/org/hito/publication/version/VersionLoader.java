@@ -9,23 +9,23 @@ import org.springframework.stereotype.Component;
 @Component
 public class VersionLoader implements SubjectLoader<PageVersion> {
 
-    private final Versions versions;
+    private final PageVersions pageVersions;
     private final VersionTable table;
 
-    VersionLoader(Versions versions, VersionTable table) {
-        this.versions = versions;
+    VersionLoader(PageVersions pageVersions, VersionTable table) {
+        this.pageVersions = pageVersions;
         this.table = table;
     }
 
     @Override
     public PageVersion find(Target target) {
-        return versions.of(initiative(target), target.number("number", VersionTable.NOT_FOUND));
+        return pageVersions.of(initiative(target), target.number("number", VersionTable.NOT_FOUND));
     }
 
     /** One lock covers all versions of the initiative. */
     @Override
     public PageVersion lock(Target target) {
-        table.lock(versions.readable(initiative(target)).id());
+        table.lock(pageVersions.readable(initiative(target)).id());
         return find(target);
     }
 

@@ -26,7 +26,7 @@ class VersionTable {
     static final String NOT_FOUND = "problem.publication-not-found";
 
     private static final Rows<PageVersion> ROW = Rows.of(PageVersion.class);
-    private static final Rows<Standing> STANDING = Rows.of(Standing.class);
+    private static final Rows<CacheKey> STANDING = Rows.of(CacheKey.class);
 
     private static final String PUBLISHED =
             """
@@ -69,10 +69,10 @@ class VersionTable {
     List<PageVersion> published() {
         return RequestCache.read(new Published(), () -> {
             List<PageVersion> known = lastRead;
-            List<Standing> now = jdbc.sql(PUBLISHED.formatted("v.id, v.ended_at"))
+            List<CacheKey> now = jdbc.sql(PUBLISHED.formatted("v.id, v.ended_at"))
                     .query(STANDING)
                     .list();
-            if (!now.equals(known.stream().map(Standing::of).toList())) {
+            if (!now.equals(known.stream().map(CacheKey::of).toList())) {
                 known = List.copyOf(
                         jdbc.sql(PUBLISHED.formatted("v.*")).query(ROW).list());
                 lastRead = known;
@@ -84,10 +84,10 @@ class VersionTable {
     private record Published() {}
 
     /** A published version's id and the only field that can still change. */
-    private record Standing(UUID id, @Nullable Instant endedAt) {
+    private record CacheKey(UUID id, @Nullable Instant endedAt) {
 
-        static Standing of(PageVersion it) {
-            return new Standing(it.id(), it.endedAt());
+        static CacheKey of(PageVersion it) {
+            return new CacheKey(it.id(), it.endedAt());
         }
     }
 
@@ -135,7 +135,7 @@ class VersionTable {
     }
 
     /** @param by null if no person decided the change */
-    void turn(UUID id, VersionStatus status, @Nullable UUID by, Instant at, @Nullable String remark) {
+    void updateStatus(UUID id, VersionStatus status, @Nullable UUID by, Instant at, @Nullable String remark) {
         jdbc.sql(
                         """
                         UPDATE publication_version

@@ -49,7 +49,7 @@ public class WithdrawPage implements ButtonCommand<PageVersion, PageVersion> {
     private final Approvers approvers;
     private final People people;
     private final Processes processes;
-    private final VersionTrail trail;
+    private final VersionAuditWriter auditLog;
     private final CurrentUser currentUser;
     private final Clock clock;
 
@@ -60,7 +60,7 @@ public class WithdrawPage implements ButtonCommand<PageVersion, PageVersion> {
             Approvers approvers,
             People people,
             Processes processes,
-            VersionTrail trail,
+            VersionAuditWriter auditLog,
             CurrentUser currentUser,
             Clock clock) {
         this.table = table;
@@ -69,14 +69,14 @@ public class WithdrawPage implements ButtonCommand<PageVersion, PageVersion> {
         this.approvers = approvers;
         this.people = people;
         this.processes = processes;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.currentUser = currentUser;
         this.clock = clock;
     }
 
     @Override
     public Permission permission(PageVersion it) {
-        boolean answerable = people.current().has(Role.ADMINISTRATOR) || approvers.answers(it);
+        boolean answerable = people.current().has(Role.ADMINISTRATOR) || approvers.includesCurrentUser(it);
         Permission permission = answerable
                 ? Permission.granted()
                 : access.permission(initiatives.get(it.initiative()), TeamRole.DIRECTOR);
@@ -119,8 +119,8 @@ public class WithdrawPage implements ButtonCommand<PageVersion, PageVersion> {
 
     private void withdraw(PageVersion it, @Nullable UUID by) {
         Instant now = clock.instant();
-        table.turn(it.id(), VersionStatus.WITHDRAWN, by, now, null);
-        trail.record("publication.withdrawn", it, now);
+        table.updateStatus(it.id(), VersionStatus.WITHDRAWN, by, now, null);
+        auditLog.record("publication.withdrawn", it, now);
         if (it.status() == VersionStatus.TO_APPROVE) {
             processes.tell(WITHDRAWN, SubmitPage.PROCESS, it.id().toString(), Map.of());
         }

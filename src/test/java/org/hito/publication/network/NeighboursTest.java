@@ -55,7 +55,7 @@ class NeighboursTest {
     Commands runner;
 
     @Autowired
-    CommunityShape shape;
+    CommunitySchemaValidator shape;
 
     @Autowired
     People people;
@@ -92,7 +92,7 @@ class NeighboursTest {
         });
         server.start();
         GuardedHttp any = new GuardedHttp(new AddressGuard(true));
-        neighbours = new Neighbours(table, new AskCommunity(any, shape), people, auditLog, transaction, clock);
+        neighbours = new Neighbours(table, new CommunityClient(any, shape), people, auditLog, transaction, clock);
         admin = community.person("admin", "ADMINISTRATOR");
     }
 
@@ -123,7 +123,7 @@ class NeighboursTest {
 
         status = 200;
         clock.advance(Duration.ofMinutes(5));
-        Neighbour mended = community.as(admin, () -> neighbours.readAgain(named.id()));
+        Neighbour mended = community.as(admin, () -> neighbours.refresh(named.id()));
 
         assertThat(mended.trouble()).as("nobody waits for tomorrow").isNull();
         assertThat(mended.toldAt()).isAfter(named.toldAt());
@@ -163,17 +163,17 @@ class NeighboursTest {
         UUID director = community.person("director", "DIRECTOR");
         assertThatThrownBy(() -> community.as(
                         director,
-                        () -> runner.run(AddCommunity.class, Target.NONE, new AddCommunity.SentCommunity(address()))))
+                        () -> runner.run(AddCommunity.class, Target.NONE, new AddCommunity.AddCommunityRequest(address()))))
                 .isInstanceOf(NotAllowed.class);
         for (String wrong : List.of(
                 "", "cluster", "ftp://a.ejemplo.org", "http://u:p@a.ejemplo.org", "http://a.ejemplo.org/?x=1")) {
-            assertThatThrownBy(() -> CommunityAddress.data(wrong)).as(wrong).isInstanceOf(BadInput.class);
+            assertThatThrownBy(() -> CommunityAddress.dataUrl(wrong)).as(wrong).isInstanceOf(BadInput.class);
         }
         for (String same : List.of(
                 "HTTPS://A.ejemplo.org",
                 "https://a.ejemplo.org/public/",
                 "https://a.ejemplo.org/public/community.json")) {
-            assertThat(CommunityAddress.data(same)).isEqualTo("https://a.ejemplo.org/public/community.json");
+            assertThat(CommunityAddress.dataUrl(same)).isEqualTo("https://a.ejemplo.org/public/community.json");
         }
     }
 

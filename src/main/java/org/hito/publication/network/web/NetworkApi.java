@@ -8,7 +8,7 @@ import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.publication.network.Neighbour;
 import org.hito.publication.network.Neighbours;
-import org.hito.publication.network.ToldByCommunity;
+import org.hito.publication.network.CommunitySnapshot;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
@@ -33,7 +33,7 @@ class NetworkApi implements ApiView<Neighbour, NetworkApi.CommunityJson> {
      * @param answers whether the last request succeeded
      */
     record CommunityJson(
-            UUID id, String address, @Nullable ToldByCommunity told, @Nullable Instant toldAt, boolean answers) {
+            UUID id, String address, @Nullable CommunitySnapshot told, @Nullable Instant toldAt, boolean answers) {
 
         static CommunityJson of(Neighbour it) {
             return new CommunityJson(

@@ -15,7 +15,7 @@ import org.hito.platform.StateConflict;
 import org.hito.publication.network.AddCommunity;
 import org.hito.publication.network.Neighbour;
 import org.hito.publication.network.Neighbours;
-import org.hito.publication.network.ToldByCommunity;
+import org.hito.publication.network.CommunitySnapshot;
 import org.hito.publication.open.OwnCommunity;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
@@ -47,14 +47,14 @@ class NetworkPages {
     }
 
     /** @param from the other community, null for this one */
-    record Line(@Nullable Neighbour from, @Nullable ToldByCommunity told) {}
+    record Line(@Nullable Neighbour from, @Nullable CommunitySnapshot told) {}
 
     @GetMapping
     String show(Model model) {
         List<Line> lines = new ArrayList<>();
-        lines.add(new Line(null, ToldByCommunity.of(own.now())));
+        lines.add(new Line(null, CommunitySnapshot.of(own.now())));
         neighbours.all().forEach(it -> lines.add(new Line(it, it.told())));
-        List<ToldByCommunity> told = lines.stream()
+        List<CommunitySnapshot> told = lines.stream()
                 .flatMap(it -> Optional.ofNullable(it.told()).stream())
                 .toList();
         model.addAttribute("lines", lines);
@@ -65,7 +65,7 @@ class NetworkPages {
     }
 
     /** Returns the value of the longest bar. It is at least 1, because the bars are scaled by it. */
-    private static int most(List<ToldByCommunity> told, ToIntFunction<ToldByCommunity> figure) {
+    private static int most(List<CommunitySnapshot> told, ToIntFunction<CommunitySnapshot> figure) {
         return Math.max(1, told.stream().mapToInt(figure).max().orElse(1));
     }
 
@@ -78,7 +78,7 @@ class NetworkPages {
             HttpServletResponse response,
             RedirectAttributes flash) {
         try {
-            Neighbour added = commands.run(AddCommunity.class, Target.NONE, new AddCommunity.SentCommunity(address));
+            Neighbour added = commands.run(AddCommunity.class, Target.NONE, new AddCommunity.AddCommunityRequest(address));
             boolean silent = added.told() == null;
             flash.addFlashAttribute("notice", silent ? "publication.network.silent" : "publication.network.named");
             flash.addFlashAttribute("noticeTone", silent ? "warm" : "good");

@@ -9,7 +9,7 @@ import org.hito.platform.PageLimit;
 import org.hito.publication.open.OwnCommunity;
 import org.hito.publication.open.PublicCommunity;
 import org.hito.publication.version.PageVersion;
-import org.hito.publication.version.Versions;
+import org.hito.publication.version.PageVersions;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.core.io.Resource;
@@ -39,11 +39,11 @@ class PublicPages {
             CacheControl.maxAge(Duration.ofMinutes(1)).cachePublic().mustRevalidate();
 
     private final OwnCommunity community;
-    private final Versions versions;
+    private final PageVersions pageVersions;
 
-    PublicPages(OwnCommunity community, Versions versions) {
+    PublicPages(OwnCommunity community, PageVersions pageVersions) {
         this.community = community;
-        this.versions = versions;
+        this.pageVersions = pageVersions;
     }
 
     /** Links repeat the language parameter, because there is no cookie to remember it. */
@@ -59,7 +59,7 @@ class PublicPages {
         model.addAttribute("community", all);
         model.addAttribute(
                 "sheet",
-                Sheet.of(all, Optional.ofNullable(from).flatMap(Ids::find).orElse(null), PageLimit.DEFAULT));
+                PublicInitiativeSlice.of(all, Optional.ofNullable(from).flatMap(Ids::find).orElse(null), PageLimit.DEFAULT));
         return "publication/community";
     }
 
@@ -76,7 +76,7 @@ class PublicPages {
     }
 
     private Optional<PageVersion> published(UUID initiative) {
-        return versions.published(initiative);
+        return pageVersions.published(initiative);
     }
 
     @GetMapping("/community.json")

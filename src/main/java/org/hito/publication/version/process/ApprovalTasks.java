@@ -9,7 +9,7 @@ import org.hito.platform.WorkingDays;
 import org.hito.publication.version.Approvers;
 import org.hito.publication.version.PageVersion;
 import org.hito.publication.version.SubmitPage;
-import org.hito.publication.version.Versions;
+import org.hito.publication.version.PageVersions;
 import org.hito.workflow.task.TaskAside;
 import org.hito.workflow.task.TaskFacts;
 import org.hito.workflow.task.TaskScope;
@@ -27,14 +27,14 @@ class ApprovalTasks implements TaskScopes, TaskAside {
 
     private static final int TO_READ = 5;
 
-    private final Versions versions;
+    private final PageVersions pageVersions;
     private final Approvers approvers;
     private final WorkingDays days;
     private final MessageSource messages;
     private final Clock clock;
 
-    ApprovalTasks(Versions versions, Approvers approvers, WorkingDays days, MessageSource messages, Clock clock) {
-        this.versions = versions;
+    ApprovalTasks(PageVersions pageVersions, Approvers approvers, WorkingDays days, MessageSource messages, Clock clock) {
+        this.pageVersions = pageVersions;
         this.approvers = approvers;
         this.days = days;
         this.messages = messages;
@@ -53,7 +53,7 @@ class ApprovalTasks implements TaskScopes, TaskAside {
     }
 
     @Override
-    public List<String> instead(String process, String businessKey, String element) {
+    public List<String> audienceOverride(String process, String businessKey, String element) {
         return approvers.of(version(businessKey));
     }
 
@@ -71,7 +71,7 @@ class ApprovalTasks implements TaskScopes, TaskAside {
     }
 
     private PageVersion version(String businessKey) {
-        return versions.ofTask(UUID.fromString(businessKey));
+        return pageVersions.ofTask(UUID.fromString(businessKey));
     }
 
     private String text(String key) {

@@ -11,7 +11,7 @@ import org.hito.platform.PageOf;
 import org.hito.publication.page.PublicPage;
 import org.hito.publication.version.PageVersion;
 import org.hito.publication.version.VersionStatus;
-import org.hito.publication.version.Versions;
+import org.hito.publication.version.PageVersions;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -24,11 +24,11 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/initiatives/{id}/publications")
 class VersionApi implements ApiView<PageVersion, VersionApi.PublicationJson> {
 
-    private final Versions versions;
+    private final PageVersions pageVersions;
     private final Commands commands;
 
-    VersionApi(Versions versions, Commands commands) {
-        this.versions = versions;
+    VersionApi(PageVersions pageVersions, Commands commands) {
+        this.pageVersions = pageVersions;
         this.commands = commands;
     }
 
@@ -55,14 +55,14 @@ class VersionApi implements ApiView<PageVersion, VersionApi.PublicationJson> {
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {
         int rows = PageLimit.of(limit);
-        return PageOf.of(versions.of(Ids.ofInitiative(id)), after, rows, PageVersion::number)
+        return PageOf.of(pageVersions.of(Ids.ofInitiative(id)), after, rows, PageVersion::number)
                 .map(this::view);
     }
 
     @GetMapping("/{number}")
     @Operation(summary = "Read a version of an initiative's public page")
     PublicationJson version(@PathVariable String id, @PathVariable String number) {
-        return view(versions.of(Ids.ofInitiative(id), VersionPages.number(number)));
+        return view(pageVersions.of(Ids.ofInitiative(id), VersionPages.number(number)));
     }
 
     @Override

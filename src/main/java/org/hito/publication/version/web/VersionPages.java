@@ -12,7 +12,7 @@ import org.hito.platform.Ids;
 import org.hito.platform.NotFound;
 import org.hito.publication.version.PageVersion;
 import org.hito.publication.version.PreparePage;
-import org.hito.publication.version.Versions;
+import org.hito.publication.version.PageVersions;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -24,13 +24,13 @@ import org.springframework.web.bind.annotation.RequestMapping;
 @RequestMapping("/initiatives/{id}/publications")
 class VersionPages {
 
-    private final Versions versions;
+    private final PageVersions pageVersions;
     private final InitiativeFrames frames;
     private final People people;
     private final Commands commands;
 
-    VersionPages(Versions versions, InitiativeFrames frames, People people, Commands commands) {
-        this.versions = versions;
+    VersionPages(PageVersions pageVersions, InitiativeFrames frames, People people, Commands commands) {
+        this.pageVersions = pageVersions;
         this.frames = frames;
         this.people = people;
         this.commands = commands;
@@ -38,8 +38,8 @@ class VersionPages {
 
     @GetMapping
     String all(@PathVariable String id, Model model) {
-        Initiative initiative = versions.readable(Ids.ofInitiative(id));
-        List<PageVersion> all = versions.of(initiative.id());
+        Initiative initiative = pageVersions.readable(Ids.ofInitiative(id));
+        List<PageVersion> all = pageVersions.of(initiative.id());
         Map<UUID, PersonView> named =
                 people.all(all.stream().map(PageVersion::preparedBy).toList());
         model.addAttribute("shown", frames.of(initiative));
@@ -52,7 +52,7 @@ class VersionPages {
     /** Previews the public page, with the available commands above it. */
     @GetMapping("/{number}")
     String version(@PathVariable String id, @PathVariable String number, Model model) {
-        PageVersion it = versions.of(Ids.ofInitiative(id), number(number));
+        PageVersion it = pageVersions.of(Ids.ofInitiative(id), number(number));
         model.addAttribute("version", it);
         model.addAttribute("acts", commands.may(it));
         model.addAttribute("spoken", "");

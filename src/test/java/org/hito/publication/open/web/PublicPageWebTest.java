@@ -14,7 +14,7 @@ import org.hito.initiative.InitiativeClosed;
 import org.hito.initiative.InitiativeWoundUp;
 import org.hito.platform.CanonicalJson;
 import org.hito.platform.Sha256;
-import org.hito.publication.network.CommunityShape;
+import org.hito.publication.network.CommunitySchemaValidator;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.Community;
@@ -52,7 +52,7 @@ class PublicPageWebTest {
     JsonMapper json;
 
     @Autowired
-    CommunityShape shape;
+    CommunitySchemaValidator shape;
 
     @Test
     void a_page_is_public_from_its_approval_until_it_is_withdrawn() throws Exception {
@@ -132,7 +132,7 @@ class PublicPageWebTest {
         assertThat(found).hasSize(1);
         assertThat(Sha256.hex(CanonicalJson.of(json.valueToTree(found.get(0).get("page")))))
                 .isEqualTo(found.get(0).get("digest"));
-        assertThat(shape.faults(json.readTree(data))).isEmpty();
+        assertThat(shape.violations(json.readTree(data))).isEmpty();
         assertThat(anybody(200, "/public?from=" + stage.initiative()).getContentAsString())
                 .contains("/public/initiatives/" + stage.initiative());
     }
@@ -176,7 +176,7 @@ class PublicPageWebTest {
                 .contains(stage.initiative().toString());
         assertThat(JsonPath.<List<String>>read(data, "$.initiatives[*].id"))
                 .doesNotContain(stage.initiative().toString());
-        assertThat(shape.faults(json.readTree(data))).isEmpty();
+        assertThat(shape.violations(json.readTree(data))).isEmpty();
     }
 
     private void published(Stage stage, String text) {

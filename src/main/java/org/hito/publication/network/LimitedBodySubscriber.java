@@ -9,14 +9,14 @@ import java.util.concurrent.Flow;
 import org.jspecify.annotations.Nullable;
 
 /** Reads an HTTP response body up to a size limit, and cancels the download beyond it. */
-class LimitedBody implements BodySubscriber<byte[]> {
+class LimitedBodySubscriber implements BodySubscriber<byte[]> {
 
     private final BodySubscriber<byte[]> whole = BodySubscribers.ofByteArray();
     private final long most;
     private long taken;
     private Flow.@Nullable Subscription subscription;
 
-    LimitedBody(long most) {
+    LimitedBodySubscriber(long most) {
         this.most = most;
     }
 
@@ -36,7 +36,7 @@ class LimitedBody implements BodySubscriber<byte[]> {
         taken += parts.stream().mapToLong(ByteBuffer::remaining).sum();
         if (taken > most && subscription != null) {
             subscription.cancel();
-            whole.onError(new Unreadable("large"));
+            whole.onError(new CommunityUnreadable("large"));
         } else if (taken <= most) {
             whole.onNext(parts);
         }

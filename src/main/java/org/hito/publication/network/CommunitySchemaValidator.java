@@ -18,12 +18,12 @@ import tools.jackson.databind.json.JsonMapper;
  * throws on any other instead of ignoring it.
  */
 @Component
-public class CommunityShape {
+public class CommunitySchemaValidator {
 
     private static final Set<String> ONLY_TOLD = Set.of("$schema", "$id", "$defs", "title", "description");
 
     /** Loads the schema on first use, because most runs never need it. */
-    private static final class Stated {
+    private static final class SchemaHolder {
 
         private static final JsonNode SCHEMA = read();
 
@@ -37,24 +37,24 @@ public class CommunityShape {
     }
 
     /** Returns the violations with their paths; empty if the data are valid. */
-    public List<String> faults(JsonNode data) {
+    public List<String> violations(JsonNode data) {
         List<String> faults = new ArrayList<>();
-        hold(Stated.SCHEMA, data, "$", faults);
+        validate(SchemaHolder.SCHEMA, data, "$", faults);
         return faults;
     }
 
-    private void hold(JsonNode rule, JsonNode data, String path, List<String> faults) {
+    private void validate(JsonNode rule, JsonNode data, String path, List<String> faults) {
         rule.properties().forEach(word -> {
-            if (!ONLY_TOLD.contains(word.getKey()) && !holds(word.getKey(), word.getValue(), data, path, faults)) {
+            if (!ONLY_TOLD.contains(word.getKey()) && !satisfies(word.getKey(), word.getValue(), data, path, faults)) {
                 faults.add(path + " " + word.getKey());
             }
         });
     }
 
-    private boolean holds(String word, JsonNode value, JsonNode data, String path, List<String> faults) {
+    private boolean satisfies(String word, JsonNode value, JsonNode data, String path, List<String> faults) {
         return switch (word) {
             case "$ref" -> {
-                hold(Stated.SCHEMA.at(value.asString().substring(1)), data, path, faults);
+                validate(SchemaHolder.SCHEMA.at(value.asString().substring(1)), data, path, faults);
                 yield true;
             }
             case "type" -> value.isArray() ? any(value, it -> is(it, data)) : is(value, data);
@@ -64,12 +64,12 @@ public class CommunityShape {
             case "properties" -> {
                 value.properties().stream()
                         .filter(it -> data.has(it.getKey()))
-                        .forEach(it -> hold(it.getValue(), data.get(it.getKey()), path + "." + it.getKey(), faults));
+                        .forEach(it -> validate(it.getValue(), data.get(it.getKey()), path + "." + it.getKey(), faults));
                 yield true;
             }
             case "items" -> {
                 for (int i = 0; data.isArray() && i < data.size(); i++) {
-                    hold(value, data.get(i), path + "[" + i + "]", faults);
+                    validate(value, data.get(i), path + "[" + i + "]", faults);
                 }
                 yield true;
             }

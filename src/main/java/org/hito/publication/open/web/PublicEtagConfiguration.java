@@ -7,7 +7,7 @@ import org.springframework.web.filter.ShallowEtagHeaderFilter;
 
 /** Adds ETags to the public pages, so that a client with a current copy gets 304 Not Modified. */
 @Configuration(proxyBeanMethods = false)
-class UnchangedPages {
+class PublicEtagConfiguration {
 
     @Bean
     FilterRegistrationBean<ShallowEtagHeaderFilter> publicEtags() {

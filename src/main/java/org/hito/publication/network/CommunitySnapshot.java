@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
  * @param on the date of its metrics; null if it has published nothing
  */
 @Schema(name = "ToldByCommunity")
-public record ToldByCommunity(String community, @Nullable LocalDate on, CommunityTotals totals) {
+public record CommunitySnapshot(String community, @Nullable LocalDate on, CommunityTotals totals) {
 
-    public static ToldByCommunity of(PublicCommunity it) {
-        return new ToldByCommunity(it.community(), it.on(), it.totals());
+    public static CommunitySnapshot of(PublicCommunity it) {
+        return new CommunitySnapshot(it.community(), it.on(), it.totals());
     }
 }

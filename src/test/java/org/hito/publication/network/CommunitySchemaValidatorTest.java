@@ -12,7 +12,7 @@ import org.hito.organisation.register.KindGroup;
 import org.hito.project.register.ProjectKind;
 import org.hito.publication.open.CommunityTotals;
 import org.hito.publication.open.PublicCommunity;
-import org.hito.publication.page.PublicFigures;
+import org.hito.publication.page.PublicMetrics;
 import org.hito.publication.page.PublicIndicator;
 import org.hito.publication.page.PublicIndicator.Value;
 import org.hito.publication.page.PublicPage;
@@ -24,28 +24,28 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Checks that a community's public data match the schema, and that violations are detected. */
-class CommunityShapeTest {
+class CommunitySchemaValidatorTest {
 
     private static final LocalDate DAY = LocalDate.of(2031, 5, 2);
 
-    private final CommunityShape shape = new CommunityShape();
+    private final CommunitySchemaValidator shape = new CommunitySchemaValidator();
 
     @Test
     void everyKindOfFigureHasTheStatedShape() {
-        assertThat(shape.faults(told(it -> {}))).isEmpty();
+        assertThat(shape.violations(told(it -> {}))).isEmpty();
     }
 
     @Test
     void whatStrangersMakeUpIsFoundByItsPlace() {
-        assertThat(shape.faults(told(it -> it.put("schema", "urn:other:1")))).containsExactly("$.schema const");
-        assertThat(shape.faults(told(it -> it.remove("totals")))).containsExactly("$ required");
-        assertThat(shape.faults(told(it -> ((ObjectNode) it.get("totals")).put("firms", -1))))
+        assertThat(shape.violations(told(it -> it.put("schema", "urn:other:1")))).containsExactly("$.schema const");
+        assertThat(shape.violations(told(it -> it.remove("totals")))).containsExactly("$ required");
+        assertThat(shape.violations(told(it -> ((ObjectNode) it.get("totals")).put("firms", -1))))
                 .containsExactly("$.totals.firms minimum");
-        assertThat(shape.faults(told(it -> ((ObjectNode) it.get("totals")).put("firms", "many"))))
+        assertThat(shape.violations(told(it -> ((ObjectNode) it.get("totals")).put("firms", "many"))))
                 .containsExactly("$.totals.firms type");
-        assertThat(shape.faults(told(it -> ((ObjectNode) it.get("initiatives").get(0)).put("path", "//elsewhere"))))
+        assertThat(shape.violations(told(it -> ((ObjectNode) it.get("initiatives").get(0)).put("path", "//elsewhere"))))
                 .containsExactly("$.initiatives[0].path pattern");
-        assertThat(shape.faults(told(it -> {
+        assertThat(shape.violations(told(it -> {
                     ArrayNode money = (ArrayNode) it.get("totals").get("money");
                     ((ObjectNode) money.get(0)).put("amount", new BigDecimal("1e999999"));
                 })))
@@ -53,16 +53,16 @@ class CommunityShapeTest {
     }
 
     private static ObjectNode told(Consumer<ObjectNode> change) {
-        PublicFigures.Money money = new PublicFigures.Money("COP", new BigDecimal("1250000.50"));
-        PublicFigures figures = new PublicFigures(
+        PublicMetrics.Money money = new PublicMetrics.Money("COP", new BigDecimal("1250000.50"));
+        PublicMetrics figures = new PublicMetrics(
                 Arrays.stream(KindGroup.values())
-                        .map(it -> new PublicFigures.Participants(it, 3))
+                        .map(it -> new PublicMetrics.Participants(it, 3))
                         .toList(),
                 Arrays.stream(ProjectKind.values())
-                        .map(it -> new PublicFigures.Projects(it, 1))
+                        .map(it -> new PublicMetrics.Projects(it, 1))
                         .toList(),
                 List.of(money),
-                List.of(new PublicFigures.ApprovedYear(2030, DAY)),
+                List.of(new PublicMetrics.ApprovedYear(2030, DAY)),
                 List.of(new PublicIndicator(
                         UUID.randomUUID(),
                         IndicatorSubject.CLUSTER,
@@ -90,7 +90,7 @@ class CommunityShapeTest {
                 "Comunidad",
                 DAY,
                 new CommunityTotals(1, 3, 18, 9, List.of(money)),
-                List.of(new PublicCommunity.Told(
+                List.of(new PublicCommunity.PublicInitiative(
                         UUID.randomUUID(), "/public/initiatives/1", DAY, "0".repeat(64), page)),
                 List.of());
         ObjectNode data = JsonMapper.shared().valueToTree(community);

@@ -17,7 +17,7 @@ import org.springframework.stereotype.Component;
  * they get just the published versions and those that await their approval because there is no chair.
  */
 @Component
-public class Versions {
+public class PageVersions {
 
     private final VersionTable table;
     private final Initiatives initiatives;
@@ -26,7 +26,7 @@ public class Versions {
     private final People people;
     private final AsOfReader asOfReader;
 
-    Versions(
+    PageVersions(
             VersionTable table,
             Initiatives initiatives,
             InitiativeAccess access,
@@ -44,7 +44,7 @@ public class Versions {
     /** Returns the initiative if the current user may read any version of its public page. */
     public Initiative readable(UUID id) {
         Initiative initiative = initiatives.get(id);
-        if (!access.seesMoreThanName(initiative) && told(id).isEmpty()) {
+        if (!access.seesMoreThanName(initiative) && visibleToAdministrator(id).isEmpty()) {
             throw new NotFound("problem.initiative-not-found");
         }
         return initiative;
@@ -52,14 +52,14 @@ public class Versions {
 
     /** Newest first. */
     public List<PageVersion> of(UUID initiative) {
-        return access.seesMoreThanName(readable(initiative)) ? table.of(initiative) : told(initiative);
+        return access.seesMoreThanName(readable(initiative)) ? table.of(initiative) : visibleToAdministrator(initiative);
     }
 
-    private List<PageVersion> told(UUID initiative) {
+    private List<PageVersion> visibleToAdministrator(UUID initiative) {
         return people.current().has(Role.ADMINISTRATOR)
                 ? table.of(initiative).stream()
                         .filter(it -> it.status() == VersionStatus.PUBLISHED
-                                || it.status() == VersionStatus.TO_APPROVE && approvers.answers(it))
+                                || it.status() == VersionStatus.TO_APPROVE && approvers.includesCurrentUser(it))
                         .toList()
                 : List.of();
     }

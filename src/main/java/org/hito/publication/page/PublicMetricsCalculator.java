@@ -21,9 +21,9 @@ import org.hito.project.register.Project;
 import org.hito.project.register.ProjectStage;
 import org.hito.project.register.ProjectStatus;
 import org.hito.project.register.Projects;
-import org.hito.publication.page.PublicFigures.ApprovedYear;
-import org.hito.publication.page.PublicFigures.Money;
-import org.hito.publication.page.PublicFigures.Participants;
+import org.hito.publication.page.PublicMetrics.ApprovedYear;
+import org.hito.publication.page.PublicMetrics.Money;
+import org.hito.publication.page.PublicMetrics.Participants;
 import org.hito.results.reading.ReadIndicators;
 import org.springframework.stereotype.Component;
 
@@ -32,7 +32,7 @@ import org.springframework.stereotype.Component;
  * initiative.
  */
 @Component
-public class KnownFigures {
+public class PublicMetricsCalculator {
 
     private final ParticipantRegister actors;
     private final Projects projects;
@@ -41,7 +41,7 @@ public class KnownFigures {
     private final ReadIndicators indicators;
     private final CommunityCalendar calendar;
 
-    KnownFigures(
+    PublicMetricsCalculator(
             ParticipantRegister actors,
             Projects projects,
             FundingOfInitiative funding,
@@ -56,8 +56,8 @@ public class KnownFigures {
         this.calendar = calendar;
     }
 
-    public PublicFigures of(UUID initiative) {
-        return new PublicFigures(
+    public PublicMetrics of(UUID initiative) {
+        return new PublicMetrics(
                 participants(initiative),
                 undertaken(projects.all(projects.names(initiative).keySet())),
                 money(funding.of(initiative).sources()),
@@ -94,14 +94,14 @@ public class KnownFigures {
     }
 
     /** A project counts only after it passes the gate to execution, because an idea is not an achievement. */
-    private static List<PublicFigures.Projects> undertaken(Collection<Project> all) {
+    private static List<PublicMetrics.Projects> undertaken(Collection<Project> all) {
         return counted(
                 all.stream()
                         .filter(it -> it.status() != ProjectStatus.KILLED
                                 && (it.stage() == ProjectStage.EXECUTION || it.stage() == ProjectStage.CLOSED))
                         .map(it -> it.idea().kind())
                         .toList(),
-                PublicFigures.Projects::new);
+                PublicMetrics.Projects::new);
     }
 
     private interface Counted<K, R> {

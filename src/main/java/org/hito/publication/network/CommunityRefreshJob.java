@@ -5,11 +5,11 @@ import org.springframework.stereotype.Component;
 
 /** An hourly job that fetches the data of other communities not fetched for a day. */
 @Component
-class NetworkClock {
+class CommunityRefreshJob {
 
     private final Neighbours neighbours;
 
-    NetworkClock(Neighbours neighbours) {
+    CommunityRefreshJob(Neighbours neighbours) {
         this.neighbours = neighbours;
     }
 

@@ -5,7 +5,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.publication.open.PublicCommunity;
 import org.hito.publication.open.PublicCommunity.Ended;
-import org.hito.publication.open.PublicCommunity.Told;
+import org.hito.publication.open.PublicCommunity.PublicInitiative;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,18 +13,18 @@ import org.jspecify.annotations.Nullable;
  *
  * @param next the first initiative of the next page; null on the last page
  */
-record Sheet(List<Told> initiatives, List<Ended> ended, @Nullable UUID next) {
+record PublicInitiativeSlice(List<PublicInitiative> initiatives, List<Ended> ended, @Nullable UUID next) {
 
     /** @param from the first initiative to show; if it is null or no longer public, the list starts from the beginning */
-    static Sheet of(PublicCommunity community, @Nullable UUID from, int most) {
+    static PublicInitiativeSlice of(PublicCommunity community, @Nullable UUID from, int most) {
         List<UUID> all = Stream.concat(
-                        community.initiatives().stream().map(Told::id),
+                        community.initiatives().stream().map(PublicInitiative::id),
                         community.ended().stream().map(Ended::id))
                 .toList();
         int begin = from == null ? 0 : Math.max(0, all.indexOf(from));
         int end = Math.min(all.size(), begin + most);
         List<UUID> shown = all.subList(begin, end);
-        return new Sheet(
+        return new PublicInitiativeSlice(
                 community.initiatives().stream()
                         .filter(it -> shown.contains(it.id()))
                         .toList(),

@@ -1,11 +1,11 @@
 package org.hito.publication.network;
 
 /** Thrown when another community's data cannot be read. The exception message is the message key of the reason. */
-class Unreadable extends RuntimeException {
+class CommunityUnreadable extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    Unreadable(String why) {
+    CommunityUnreadable(String why) {
         super("publication.network.trouble." + why);
     }
 

@@ -18,7 +18,7 @@ import org.hito.results.indicator.IndicatorSubject;
  * @param years the years of operation whose plan the promoter council approved, oldest first
  */
 @Schema(name = "PublicFigures")
-public record PublicFigures(
+public record PublicMetrics(
         List<Participants> participants,
         List<Projects> projects,
         List<Money> money,

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import org.hito.form.FormOption;
 import org.hito.platform.web.Amounts;
 import org.hito.platform.web.DateFormatter;
-import org.hito.publication.page.PublicFigures;
+import org.hito.publication.page.PublicMetrics;
 import org.hito.publication.page.PublicIndicator;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -19,7 +19,7 @@ import org.springframework.stereotype.Component;
  * left out.
  */
 @Component
-class FigureChoices {
+class MetricChoices {
 
     private static final String PARTICIPANTS = "PARTICIPANTS";
     private static final String PROJECTS = "PROJECTS";
@@ -30,14 +30,14 @@ class FigureChoices {
     private final Amounts amounts;
     private final DateFormatter dateFormatter;
 
-    FigureChoices(MessageSource texts, Amounts amounts, DateFormatter dateFormatter) {
+    MetricChoices(MessageSource texts, Amounts amounts, DateFormatter dateFormatter) {
         this.texts = texts;
         this.amounts = amounts;
         this.dateFormatter = dateFormatter;
     }
 
     /** Returns an option for each metric that has data. An indicator's option value is its id. */
-    List<FormOption> of(PublicFigures known) {
+    List<FormOption> of(PublicMetrics known) {
         List<FormOption> options = new ArrayList<>();
         if (known.taking() > 0) {
             options.add(option(PARTICIPANTS, known.taking(), known.firms()));
@@ -52,11 +52,11 @@ class FigureChoices {
         if (!known.years().isEmpty()) {
             options.add(option(YEARS, joined(known.years(), it -> String.valueOf(it.year()))));
         }
-        known.indicators().forEach(it -> options.add(new FormOption(it.id().toString(), said(it))));
+        known.indicators().forEach(it -> options.add(new FormOption(it.id().toString(), label(it))));
         return options;
     }
 
-    private String said(PublicIndicator it) {
+    private String label(PublicIndicator it) {
         return text(
                 "INDICATOR",
                 it.name(),
@@ -78,8 +78,8 @@ class FigureChoices {
     }
 
     /** Returns only the chosen metrics. */
-    static PublicFigures chosen(PublicFigures known, Collection<String> chosen) {
-        return new PublicFigures(
+    static PublicMetrics chosen(PublicMetrics known, Collection<String> chosen) {
+        return new PublicMetrics(
                 kept(known.participants(), chosen.contains(PARTICIPANTS)),
                 kept(known.projects(), chosen.contains(PROJECTS)),
                 kept(known.money(), chosen.contains(MONEY)),

@@ -16,7 +16,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Prefills the first version of a public page with texts that the initiative entered earlier. */
 @Component
-class KnownTexts {
+class PublicPagePrefill {
 
     /** The longest text that is prefilled. A longer one must be rewritten for the page. */
     private static final int READABLE = 2000;
@@ -26,7 +26,7 @@ class KnownTexts {
     private final MessageSource texts;
     private final JsonMapper json;
 
-    KnownTexts(List<GivenAnswers> given, VisibleYears years, MessageSource texts, JsonMapper json) {
+    PublicPagePrefill(List<GivenAnswers> given, VisibleYears years, MessageSource texts, JsonMapper json) {
         this.given = given;
         this.years = years;
         this.texts = texts;
@@ -36,9 +36,9 @@ class KnownTexts {
     ObjectNode of(Initiative initiative) {
         UUID id = initiative.id();
         ObjectNode known = json.createObjectNode();
-        said(id, "write-narrative", "tagline").ifPresent(it -> known.put("tagline", it));
-        said(id, "register-initiative", "opportunity").ifPresent(it -> known.put("about", it));
-        said(id, "write-narrative", "narrative")
+        earlierAnswer(id, "write-narrative", "tagline").ifPresent(it -> known.put("tagline", it));
+        earlierAnswer(id, "register-initiative", "opportunity").ifPresent(it -> known.put("about", it));
+        earlierAnswer(id, "write-narrative", "narrative")
                 .map(it -> (known.path("about").asString("") + "\n\n" + it).strip())
                 .filter(it -> it.length() <= READABLE)
                 .ifPresent(it -> known.put("about", it));
@@ -57,7 +57,7 @@ class KnownTexts {
         return known;
     }
 
-    private Optional<String> said(UUID initiative, String form, String field) {
+    private Optional<String> earlierAnswer(UUID initiative, String form, String field) {
         return given.stream()
                 .flatMap(it -> it.given(initiative, form).stream())
                 .map(it -> it.path(field).asString("").strip())

@@ -9,11 +9,11 @@ import org.springframework.stereotype.Component;
 
 /** Writes the status changes of a public page's version to the initiative's audit log, each with the page's hash. */
 @Component
-class VersionTrail {
+class VersionAuditWriter {
 
     private final AuditLog auditLog;
 
-    VersionTrail(AuditLog auditLog) {
+    VersionAuditWriter(AuditLog auditLog) {
         this.auditLog = auditLog;
     }
 

@@ -18,47 +18,47 @@ import tools.jackson.databind.json.JsonMapper;
  * not followed, and the JSON must match the schema.
  */
 @Component
-class AskCommunity {
+class CommunityClient {
 
     private static final long MOST = 1_000_000;
     private static final int OK = 200;
 
     private final GuardedHttp http;
-    private final CommunityShape shape;
+    private final CommunitySchemaValidator shape;
 
-    AskCommunity(GuardedHttp http, CommunityShape shape) {
+    CommunityClient(GuardedHttp http, CommunitySchemaValidator shape) {
         this.http = http;
         this.shape = shape;
     }
 
-    ToldByCommunity at(String address) {
-        byte[] body = fetched(URI.create(address));
+    CommunitySnapshot fetch(String address) {
+        byte[] body = download(URI.create(address));
         try {
             JsonNode data = JsonMapper.shared().readTree(body);
-            if (!shape.faults(data).isEmpty()) {
-                throw new Unreadable("shape");
+            if (!shape.violations(data).isEmpty()) {
+                throw new CommunityUnreadable("shape");
             }
-            return ToldByCommunity.of(JsonMapper.shared().treeToValue(data, PublicCommunity.class));
+            return CommunitySnapshot.of(JsonMapper.shared().treeToValue(data, PublicCommunity.class));
         } catch (JacksonException unreadable) {
-            throw new Unreadable("shape");
+            throw new CommunityUnreadable("shape");
         }
     }
 
-    private byte[] fetched(URI uri) {
+    private byte[] download(URI uri) {
         HttpRequest request =
                 HttpRequest.newBuilder(uri).header("Accept", "application/json").build();
         try {
-            HttpResponse<byte[]> response = http.send(request, info -> new LimitedBody(MOST));
+            HttpResponse<byte[]> response = http.send(request, info -> new LimitedBodySubscriber(MOST));
             if (response.statusCode() != OK) {
-                throw new Unreadable("status");
+                throw new CommunityUnreadable("status");
             }
             return response.body();
         } catch (PrivateAddressException blocked) {
-            throw new Unreadable("private");
+            throw new CommunityUnreadable("private");
         } catch (UnknownHostException unknown) {
-            throw new Unreadable("unknown");
+            throw new CommunityUnreadable("unknown");
         } catch (IOException failed) {
-            throw failed.getCause() instanceof Unreadable known ? known : new Unreadable("silent");
+            throw failed.getCause() instanceof CommunityUnreadable known ? known : new CommunityUnreadable("silent");
         }
     }
 }

@@ -17,7 +17,7 @@ import org.hito.publication.page.PublicIndicator.Value;
  * @param measured the points of the line from the baseline through the measurements
  * @param aimed the points of the line from the baseline through the targets
  */
-public record IndicatorPicture(String measured, String aimed, List<Dot> dots) {
+public record PublicIndicatorChart(String measured, String aimed, List<Dot> dots) {
 
     private static final double LEFT = 8;
     private static final double RIGHT = 312;
@@ -27,7 +27,7 @@ public record IndicatorPicture(String measured, String aimed, List<Dot> dots) {
     /** @param kind baseline, measured, last or target */
     public record Dot(String kind, double x, double y) {}
 
-    static IndicatorPicture of(PublicIndicator it) {
+    static PublicIndicatorChart of(PublicIndicator it) {
         List<Value> measured = joined(it.baseline(), it.measured());
         List<Value> aimed = joined(it.baseline(), it.targets());
         Frame frame =
@@ -36,7 +36,7 @@ public record IndicatorPicture(String measured, String aimed, List<Dot> dots) {
         it.targets().forEach(one -> dots.add(frame.dot("target", one)));
         dots.add(frame.dot("baseline", it.baseline()));
         it.measured().forEach(one -> dots.add(frame.dot(one.equals(it.last()) ? "last" : "measured", one)));
-        return new IndicatorPicture(frame.line(measured), frame.line(aimed), dots);
+        return new PublicIndicatorChart(frame.line(measured), frame.line(aimed), dots);
     }
 
     private static List<Value> joined(Value first, List<Value> others) {

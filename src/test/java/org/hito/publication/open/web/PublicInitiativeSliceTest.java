@@ -7,13 +7,13 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import org.hito.publication.open.PublicCommunity;
 import org.hito.publication.open.PublicCommunity.Ended;
-import org.hito.publication.open.PublicCommunity.Told;
+import org.hito.publication.open.PublicCommunity.PublicInitiative;
 import org.junit.jupiter.api.Test;
 
-class SheetTest {
+class PublicInitiativeSliceTest {
 
-    private final List<Told> going = IntStream.range(0, 3)
-            .mapToObj(it -> new Told(new UUID(0, it), null, null, null, null))
+    private final List<PublicInitiative> going = IntStream.range(0, 3)
+            .mapToObj(it -> new PublicInitiative(new UUID(0, it), null, null, null, null))
             .toList();
     private final List<Ended> ended = IntStream.range(0, 2)
             .mapToObj(it -> new Ended(new UUID(1, it), null, null, null, null, null))
@@ -22,20 +22,20 @@ class SheetTest {
 
     @Test
     void pages_show_each_initiative_once_and_those_that_ended_last() {
-        Sheet first = Sheet.of(community, null, 2);
-        Sheet second = Sheet.of(community, first.next(), 2);
+        PublicInitiativeSlice first = PublicInitiativeSlice.of(community, null, 2);
+        PublicInitiativeSlice second = PublicInitiativeSlice.of(community, first.next(), 2);
 
         assertThat(first)
                 .isEqualTo(
-                        new Sheet(going.subList(0, 2), List.of(), going.get(2).id()));
+                        new PublicInitiativeSlice(going.subList(0, 2), List.of(), going.get(2).id()));
         assertThat(second)
-                .isEqualTo(new Sheet(
+                .isEqualTo(new PublicInitiativeSlice(
                         going.subList(2, 3), ended.subList(0, 1), ended.get(1).id()));
-        assertThat(Sheet.of(community, second.next(), 2)).isEqualTo(new Sheet(List.of(), ended.subList(1, 2), null));
+        assertThat(PublicInitiativeSlice.of(community, second.next(), 2)).isEqualTo(new PublicInitiativeSlice(List.of(), ended.subList(1, 2), null));
     }
 
     @Test
     void the_list_begins_anew_where_a_page_was_withdrawn() {
-        assertThat(Sheet.of(community, UUID.randomUUID(), 5)).isEqualTo(new Sheet(going, ended, null));
+        assertThat(PublicInitiativeSlice.of(community, UUID.randomUUID(), 5)).isEqualTo(new PublicInitiativeSlice(going, ended, null));
     }
 }
