@@ -27,7 +27,7 @@ import org.hito.workflow.task.FormEntries;
 @Irreversible("confirm.cancel-request")
 public class CancelRequest implements InputCommand<Request, ReasonRequest, None> {
 
-    private final RequestLife life;
+    private final RequestLifecycle life;
     private final RequestVotes votes;
     private final Initiatives initiatives;
     private final TeamAccess team;
@@ -35,7 +35,7 @@ public class CancelRequest implements InputCommand<Request, ReasonRequest, None>
     private final FormEntries entries;
 
     CancelRequest(
-            RequestLife life,
+            RequestLifecycle life,
             RequestVotes votes,
             Initiatives initiatives,
             TeamAccess team,

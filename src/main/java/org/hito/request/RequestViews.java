@@ -84,7 +84,7 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
 
     private final Requests requests;
     private final StepAnswers answers;
-    private final RequestPapers papers;
+    private final RequestDocuments papers;
     private final RequestVotes votes;
     private final Models models;
     private final People people;
@@ -93,7 +93,7 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
     RequestViews(
             Requests requests,
             StepAnswers answers,
-            RequestPapers papers,
+            RequestDocuments papers,
             RequestVotes votes,
             Models models,
             People people,

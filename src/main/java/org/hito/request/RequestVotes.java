@@ -15,14 +15,14 @@ import org.springframework.stereotype.Component;
 class RequestVotes implements ReadGrant {
 
     /** A document, and the latest round of the vote on it. */
-    record Vote(RequestPaper paper, Round round) {}
+    record Vote(RequestDocument paper, Round round) {}
 
-    private final RequestPapers papers;
+    private final RequestDocuments papers;
     private final RoundList rounds;
     private final RoundAccess access;
     private final RoundsOfInitiative openRounds;
 
-    RequestVotes(RequestPapers papers, RoundList rounds, RoundAccess access, RoundsOfInitiative openRounds) {
+    RequestVotes(RequestDocuments papers, RoundList rounds, RoundAccess access, RoundsOfInitiative openRounds) {
         this.papers = papers;
         this.rounds = rounds;
         this.access = access;
@@ -66,7 +66,7 @@ class RequestVotes implements ReadGrant {
                 .forEach(it -> openRounds.takeBack(it.paper().item(), grounds));
     }
 
-    private Vote vote(RequestPaper paper) {
+    private Vote vote(RequestDocument paper) {
         return new Vote(paper, rounds.last(paper.item()).orElseThrow());
     }
 }

@@ -89,7 +89,7 @@ public class StartRequest implements InputCommand<None, StartRequest.NewRequest,
         answers.validate(ObjectNode.class);
 
         UUID id = UUID.randomUUID();
-        String name = models.labelIn(process.definition(), type, RequestLife.MODEL_LANGUAGE);
+        String name = models.labelIn(process.definition(), type, RequestLifecycle.MODEL_LANGUAGE);
         table.add(new Request(
                 id,
                 initiative,

@@ -2,7 +2,7 @@ package org.hito.request.process;
 
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.delegate.JavaDelegate;
-import org.hito.request.PutRequest;
+import org.hito.request.SubmitRequestToCouncil;
 import org.hito.request.Request;
 import org.hito.request.RequestTable;
 import org.hito.workflow.engine.Models;
@@ -14,12 +14,12 @@ import org.springframework.stereotype.Component;
 class PutRequestDelegate implements JavaDelegate {
 
     private final RequestTable requests;
-    private final PutRequest putRequest;
+    private final SubmitRequestToCouncil submitRequestToCouncil;
     private final Models models;
 
-    PutRequestDelegate(RequestTable requests, PutRequest putRequest, Models models) {
+    PutRequestDelegate(RequestTable requests, SubmitRequestToCouncil submitRequestToCouncil, Models models) {
         this.requests = requests;
-        this.putRequest = putRequest;
+        this.submitRequestToCouncil = submitRequestToCouncil;
         this.models = models;
     }
 
@@ -29,7 +29,7 @@ class PutRequestDelegate implements JavaDelegate {
         Request request = requests.ofProcess(call.getProcessBusinessKey()).orElseThrow();
         String question = models.labelIn(
                 call.getProcessDefinitionId(), call.getCurrentActivityId(), LocaleContextHolder.getLocale());
-        execution.setVariable("itemId", putRequest.execute(request, question).toString());
+        execution.setVariable("itemId", submitRequestToCouncil.execute(request, question).toString());
         execution.setVariable("initiativeId", request.initiative().toString());
     }
 }

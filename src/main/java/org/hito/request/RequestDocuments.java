@@ -30,16 +30,16 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Stores the documents of the votes on requests, and supplies them to meeting packs and proofs. */
 @Component
-class RequestPapers implements FrozenDocuments, FrozenDocumentRenderer, FrozenFiles, FinalDecisions {
+class RequestDocuments implements FrozenDocuments, FrozenDocumentRenderer, FrozenFiles, FinalDecisions {
 
-    private static final Rows<RequestPaper> ROW = Rows.of(RequestPaper.class);
+    private static final Rows<RequestDocument> ROW = Rows.of(RequestDocument.class);
     private static final Pattern PATH = Pattern.compile("/requests/([0-9a-f-]{36})/papers/([0-9]{1,9})");
 
     private final JdbcClient jdbc;
     private final JsonMapper json;
     private final AuditLog auditLog;
 
-    RequestPapers(JdbcClient jdbc, JsonMapper json, AuditLog auditLog) {
+    RequestDocuments(JdbcClient jdbc, JsonMapper json, AuditLog auditLog) {
         this.jdbc = jdbc;
         this.json = json;
         this.auditLog = auditLog;
@@ -49,11 +49,11 @@ class RequestPapers implements FrozenDocuments, FrozenDocumentRenderer, FrozenFi
         return json.writeValueAsString(steps);
     }
 
-    List<DoneStep> steps(RequestPaper paper) {
+    List<DoneStep> steps(RequestDocument paper) {
         return List.of(json.readValue(paper.content(), DoneStep[].class));
     }
 
-    void add(Request request, RequestPaper paper) {
+    void add(Request request, RequestDocument paper) {
         jdbc.sql("INSERT INTO request_paper (request, number, item, content, at) VALUES (?, ?, ?, ?, ?)")
                 .params(paper.request(), paper.number(), paper.item(), paper.content(), Timestamp.from(paper.at()))
                 .update();
@@ -67,14 +67,14 @@ class RequestPapers implements FrozenDocuments, FrozenDocumentRenderer, FrozenFi
     }
 
     /** Oldest first. */
-    List<RequestPaper> of(UUID request) {
+    List<RequestDocument> of(UUID request) {
         return jdbc.sql("SELECT * FROM request_paper WHERE request = ? ORDER BY number")
                 .param(request)
                 .query(ROW)
                 .list();
     }
 
-    List<RequestPaper> with(DocumentView file) {
+    List<RequestDocument> with(DocumentView file) {
         return jdbc.sql(
                         """
                         SELECT p.* FROM request_paper p JOIN request r ON r.id = p.request
@@ -98,7 +98,7 @@ class RequestPapers implements FrozenDocuments, FrozenDocumentRenderer, FrozenFi
     }
 
     @Override
-    public boolean lieAt(String path) {
+    public boolean handles(String path) {
         return PATH.matcher(path).matches();
     }
 
@@ -116,7 +116,7 @@ class RequestPapers implements FrozenDocuments, FrozenDocumentRenderer, FrozenFi
 
     @Override
     public Optional<String> text(String path) {
-        return find(path).map(RequestPaper::content);
+        return find(path).map(RequestDocument::content);
     }
 
     @Override
@@ -135,17 +135,17 @@ class RequestPapers implements FrozenDocuments, FrozenDocumentRenderer, FrozenFi
                         value.documents().stream()
                                 .map(it -> new File(UUID.fromString(it.id()), it.name(), value.label())),
                         files(value.inside()),
-                        value.rows().stream().flatMap(RequestPapers::files))
+                        value.rows().stream().flatMap(RequestDocuments::files))
                 .flatMap(it -> it));
     }
 
     /** The request has moved on, so a second vote would change nothing. */
     @Override
     public boolean isFinal(Item item) {
-        return item.papers().stream().anyMatch(it -> lieAt(it.href()));
+        return item.papers().stream().anyMatch(it -> handles(it.href()));
     }
 
-    private Optional<RequestPaper> find(String path) {
+    private Optional<RequestDocument> find(String path) {
         Matcher parts = PATH.matcher(path);
         if (!parts.matches()) {
             return Optional.empty();

@@ -29,7 +29,7 @@ import org.springframework.stereotype.Component;
  * vote.
  */
 @Component
-public class PutRequest implements TitleTemplates {
+public class SubmitRequestToCouncil implements TitleTemplates {
 
     private static final String PAPER = "requests.item.paper";
     private static final String EFFECT = "requests.item.effect";
@@ -37,16 +37,16 @@ public class PutRequest implements TitleTemplates {
     private static final int MAX_LINE_LENGTH = 400;
 
     private final StepAnswers answers;
-    private final RequestPapers papers;
+    private final RequestDocuments papers;
     private final OpenItem openItem;
     private final Initiatives initiatives;
     private final Bodies bodies;
     private final MessageSource messages;
     private final Clock clock;
 
-    PutRequest(
+    SubmitRequestToCouncil(
             StepAnswers answers,
-            RequestPapers papers,
+            RequestDocuments papers,
             OpenItem openItem,
             Initiatives initiatives,
             Bodies bodies,
@@ -80,13 +80,13 @@ public class PutRequest implements TitleTemplates {
                 summary(question, steps.get(0)) + "\n" + text(EFFECT),
                 List.of(new ItemDocument(
                         text(PAPER, request.reference()),
-                        RequestPaper.path(request.id(), number),
+                        RequestDocument.path(request.id(), number),
                         Sha256.hex(content))),
                 List.of(),
                 request.requester()));
         papers.add(
                 request,
-                new RequestPaper(
+                new RequestDocument(
                         request.id(), number, item, content, clock.instant().truncatedTo(ChronoUnit.MICROS)));
         return item;
     }
@@ -102,12 +102,12 @@ public class PutRequest implements TitleTemplates {
     }
 
     @Override
-    public List<String> beginnings(Locale language) {
+    public List<String> prefixes(Locale language) {
         return List.of();
     }
 
     @Override
-    public List<String> frames(Locale language) {
+    public List<String> nameTemplates(Locale language) {
         return MessageLineTemplates.of(messages, language, PAPER);
     }
 

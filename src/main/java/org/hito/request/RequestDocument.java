@@ -9,7 +9,7 @@ import java.util.UUID;
  * @param number the sequence number of the vote on this request, from 1
  * @param content the JSON text whose hash the council's matter records
  */
-record RequestPaper(UUID request, int number, UUID item, String content, Instant at) {
+record RequestDocument(UUID request, int number, UUID item, String content, Instant at) {
 
     static String path(UUID request, int number) {
         return "/requests/" + request + "/papers/" + number;

@@ -24,7 +24,7 @@ import org.springframework.stereotype.Component;
 
 /** Keeps a request in step with its process and its initiative. */
 @Component
-class RequestLife {
+class RequestLifecycle {
 
     /** The language in which models are drawn. */
     static final Locale MODEL_LANGUAGE = Locale.forLanguageTag("es");
@@ -38,7 +38,7 @@ class RequestLife {
     private final Notices notices;
     private final Clock clock;
 
-    RequestLife(
+    RequestLifecycle(
             RequestTable table,
             RequestVotes votes,
             Processes processes,
