@@ -10,8 +10,8 @@ import org.hito.operation.plan.YearAction;
 import org.hito.operation.year.RunningYear;
 import org.hito.operation.year.RunningYears;
 import org.hito.operation.year.VisibleYears;
-import org.hito.results.reading.ReadIndicator;
-import org.hito.results.reading.ReadIndicators;
+import org.hito.results.reading.RatedIndicator;
+import org.hito.results.reading.RateIndicators;
 import org.hito.results.reading.Reading;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -33,15 +33,15 @@ public class OperatingSummary {
     public record View(
             @Nullable RunningYear running,
             List<YearAction> actions,
-            List<ReadIndicator> indicators,
+            List<RatedIndicator> indicators,
             long indicatorsOnTarget,
             int indicatorCount) {}
 
     private final RunningYears years;
-    private final ReadIndicators indicators;
+    private final RateIndicators indicators;
     private final VisibleYears visibleYears;
 
-    OperatingSummary(RunningYears years, ReadIndicators indicators, VisibleYears visibleYears) {
+    OperatingSummary(RunningYears years, RateIndicators indicators, VisibleYears visibleYears) {
         this.years = years;
         this.indicators = indicators;
         this.visibleYears = visibleYears;
@@ -57,7 +57,7 @@ public class OperatingSummary {
         UUID id = initiative.id();
         boolean recused = !visibleYears.areReadable(id);
         RunningYear year = recused ? null : years.of(List.of(id)).get(id);
-        List<ReadIndicator> readings = indicators.latest(List.of(id)).getOrDefault(id, List.of());
+        List<RatedIndicator> readings = indicators.latest(List.of(id)).getOrDefault(id, List.of());
         return Optional.of(new View(
                 year,
                 year == null ? List.of() : dueFirst(year.actions()),

@@ -68,7 +68,7 @@ class DemoResults {
         switch (it.what()) {
             case "register" -> actors.importFile();
             case "firms" ->
-                runner.run(RecordLines.class, Target.of(initiative), new RecordLines.SentLines(text(it), null));
+                runner.run(RecordLines.class, Target.of(initiative), new RecordLines.RecordLinesRequest(text(it), null));
             case "indicator" -> commands.submit(DefineIndicator.class, initiative, it.data());
             case "design" -> commands.submit(DesignEvaluation.class, initiative, it.data());
             case "targets" -> commands.submit(AddTargets.class, named(initiative, it), it.data());

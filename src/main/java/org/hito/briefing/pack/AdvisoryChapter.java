@@ -8,8 +8,8 @@ import org.hito.initiative.Initiatives;
 import org.hito.operation.year.RunningYear;
 import org.hito.operation.year.RunningYears;
 import org.hito.operation.year.VisibleYears;
-import org.hito.results.reading.ReadIndicator;
-import org.hito.results.reading.ReadIndicators;
+import org.hito.results.reading.RatedIndicator;
+import org.hito.results.reading.RateIndicators;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -17,20 +17,20 @@ import org.springframework.stereotype.Component;
 @Component
 class AdvisoryChapter {
 
-    public record View(@Nullable RunningYear running, List<ReadIndicator> indicators) {}
+    public record View(@Nullable RunningYear running, List<RatedIndicator> indicators) {}
 
     private final Initiatives initiatives;
     private final InitiativeAccess access;
     private final VisibleYears visibleYears;
     private final RunningYears years;
-    private final ReadIndicators indicators;
+    private final RateIndicators indicators;
 
     AdvisoryChapter(
             Initiatives initiatives,
             InitiativeAccess access,
             VisibleYears visibleYears,
             RunningYears years,
-            ReadIndicators indicators) {
+            RateIndicators indicators) {
         this.initiatives = initiatives;
         this.access = access;
         this.visibleYears = visibleYears;

@@ -7,7 +7,7 @@ import org.hito.dashboard.report.PendingDecisions.PendingDecision;
 import org.hito.operation.year.RunningYear;
 import org.hito.organisation.register.RegisteredParticipant;
 import org.hito.project.register.ProjectSummary;
-import org.hito.results.reading.ReadIndicator;
+import org.hito.results.reading.RatedIndicator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +25,7 @@ public record Chapter(
         List<PendingDecision> pending,
         List<Decision> decisions,
         @Nullable RunningYear year,
-        List<ReadIndicator> indicators,
+        List<RatedIndicator> indicators,
         List<ProjectSummary> projects,
         List<RegisteredParticipant> firms,
         boolean changed) {}

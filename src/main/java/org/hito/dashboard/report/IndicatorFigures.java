@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.results.reading.IndicatorChart;
-import org.hito.results.reading.ReadIndicator;
+import org.hito.results.reading.RatedIndicator;
 import org.springframework.stereotype.Component;
 
 /** Pairs the chart of each measured indicator with the table of its values. */
@@ -27,7 +27,7 @@ public class IndicatorFigures {
         this.text = text;
     }
 
-    public List<Figure> of(List<ReadIndicator> indicators) {
+    public List<Figure> of(List<RatedIndicator> indicators) {
         return indicators.stream()
                 .filter(it -> !it.measurements().isEmpty())
                 .flatMap(it -> Stream.ofNullable(IndicatorChart.of(it)).map(chart -> figure(it, chart)))
@@ -35,7 +35,7 @@ public class IndicatorFigures {
     }
 
     /** The baselines and measurements by date, then the targets. */
-    List<List<Object>> values(ReadIndicator read) {
+    List<List<Object>> values(RatedIndicator read) {
         return Stream.concat(
                         read.values().stream()
                                 .map(it -> row(it.on(), text.get("report.value." + it.kind()), it.value())),
@@ -44,11 +44,11 @@ public class IndicatorFigures {
                 .toList();
     }
 
-    static String title(ReadIndicator read) {
+    static String title(RatedIndicator read) {
         return read.indicator().name() + " (" + read.indicator().unit() + ")";
     }
 
-    private Figure figure(ReadIndicator read, IndicatorChart chart) {
+    private Figure figure(RatedIndicator read, IndicatorChart chart) {
         List<List<Object>> rows = values(read);
         int omitted = Math.max(0, read.values().size() - LATEST);
         String note = omitted == 0 ? "" : text.get("report.values.earlier");

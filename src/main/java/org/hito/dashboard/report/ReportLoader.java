@@ -24,8 +24,8 @@ import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.project.register.ProjectList;
 import org.hito.project.register.ProjectSummary;
-import org.hito.results.reading.ReadIndicator;
-import org.hito.results.reading.ReadIndicators;
+import org.hito.results.reading.RatedIndicator;
+import org.hito.results.reading.RateIndicators;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -37,7 +37,7 @@ public class ReportLoader {
     public record Preview(
             ExecutiveSummary summary,
             ReportAchievements achievements,
-            Map<UUID, List<ReadIndicator>> indicators,
+            Map<UUID, List<RatedIndicator>> indicators,
             boolean complete) {}
 
     private static final int BATCH = 50;
@@ -50,7 +50,7 @@ public class ReportLoader {
     private final DecisionRegister decisions;
     private final RunningYears years;
     private final VisibleYears visibleYears;
-    private final ReadIndicators indicators;
+    private final RateIndicators indicators;
     private final ProjectList projects;
     private final Participation participation;
     private final ReportProgress progress;
@@ -64,7 +64,7 @@ public class ReportLoader {
             DecisionRegister decisions,
             RunningYears years,
             VisibleYears visibleYears,
-            ReadIndicators indicators,
+            RateIndicators indicators,
             ProjectList projects,
             Participation participation,
             ReportProgress progress,
@@ -116,7 +116,7 @@ public class ReportLoader {
         return achievements.of(lines.stream().map(Timeline.Line::initiative).toList(), period);
     }
 
-    private Map<UUID, List<ReadIndicator>> indicators(List<Timeline.Line> lines, ReportPeriod period) {
+    private Map<UUID, List<RatedIndicator>> indicators(List<Timeline.Line> lines, ReportPeriod period) {
         List<UUID> open = lines.stream()
                 .map(Timeline.Line::initiative)
                 .filter(it -> it.status().open())
@@ -137,7 +137,7 @@ public class ReportLoader {
                 pending.of(lines).stream().collect(groupingBy(PendingDecision::initiative));
         Map<UUID, List<Decision>> decisionsOf = decisions.ofEach(ids, decided.from(), decided.to(), Integer.MAX_VALUE);
         Map<UUID, RunningYear> yearOf = years.of(ids);
-        Map<UUID, List<ReadIndicator>> indicatorsOf = indicators(lines, period);
+        Map<UUID, List<RatedIndicator>> indicatorsOf = indicators(lines, period);
         Map<UUID, List<ProjectSummary>> projectsOf =
                 projects.in(ids).stream().collect(groupingBy(ProjectSummary::initiative));
         return lines.stream()

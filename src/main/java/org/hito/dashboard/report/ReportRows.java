@@ -25,7 +25,7 @@ import org.hito.project.register.ProjectSummary;
 import org.hito.results.indicator.Baseline;
 import org.hito.results.indicator.Target;
 import org.hito.results.measurement.Measurement;
-import org.hito.results.reading.ReadIndicator;
+import org.hito.results.reading.RatedIndicator;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -174,7 +174,7 @@ class ReportRows {
         return moved && !action.done() ? text.get("report.action.moved", state) : state;
     }
 
-    private List<Object> indicator(ReadIndicator read) {
+    private List<Object> indicator(RatedIndicator read) {
         Baseline baseline = read.indicator().baseline();
         Measurement last = read.last();
         Target target = read.next(Objects.requireNonNullElseGet(read.endedOn(), calendar::today));

@@ -14,7 +14,7 @@ import org.hito.dashboard.goal.GoalProgress;
 import org.hito.dashboard.status.Health;
 import org.hito.initiative.Phase;
 import org.hito.platform.web.XlsxText;
-import org.hito.results.reading.ReadIndicator;
+import org.hito.results.reading.RatedIndicator;
 import org.springframework.stereotype.Component;
 
 /** The report as a workbook, with one sheet per section. Dates and numbers keep their type, and text never becomes a formula. */
@@ -119,7 +119,7 @@ public class ReportWorkbook {
         List<List<Object>> rows = new ArrayList<>();
         for (Chapter chapter : chapters) {
             String name = chapter.line().initiative().name();
-            for (ReadIndicator indicator : chapter.indicators()) {
+            for (RatedIndicator indicator : chapter.indicators()) {
                 figures.values(indicator)
                         .forEach(it -> rows.add(prepend(name, prepend(IndicatorFigures.title(indicator), it))));
             }

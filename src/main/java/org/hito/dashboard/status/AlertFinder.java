@@ -15,7 +15,7 @@ import org.hito.initiative.Phase;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.year.OperatingYear;
 import org.hito.project.register.RunningProject;
-import org.hito.results.reading.ReadIndicator;
+import org.hito.results.reading.RatedIndicator;
 import org.hito.results.reading.Reading;
 import org.jspecify.annotations.Nullable;
 
@@ -141,7 +141,7 @@ final class AlertFinder {
                 : Optional.empty();
     }
 
-    private void checkIndicator(ReadIndicator read) {
+    private void checkIndicator(RatedIndicator read) {
         String url = "/indicators/" + read.indicator().id();
         String name = read.indicator().name();
         if (read.reading() == Reading.OFF_COURSE) {

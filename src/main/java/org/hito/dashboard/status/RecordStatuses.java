@@ -26,7 +26,7 @@ import org.hito.platform.past.AsOfReader;
 import org.hito.project.register.ProjectList;
 import org.hito.project.register.ProjectStatus;
 import org.hito.project.register.ProjectSummary;
-import org.hito.results.reading.ReadIndicator;
+import org.hito.results.reading.RatedIndicator;
 import org.hito.results.reading.Reading;
 import org.hito.workflow.engine.Decisions;
 import org.springframework.context.MessageSource;
@@ -158,7 +158,7 @@ public class RecordStatuses {
                     completed);
         }
 
-        RecordStatus indicator(ReadIndicator read) {
+        RecordStatus indicator(RatedIndicator read) {
             UUID id = read.indicator().id();
             boolean measured = read.reading() != Reading.NO_DATA;
             boolean onTarget = read.reading() == Reading.ON_COURSE;

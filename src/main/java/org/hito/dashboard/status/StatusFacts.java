@@ -11,7 +11,7 @@ import org.hito.operation.plan.YearAction;
 import org.hito.operation.year.RunningYear;
 import org.hito.operation.year.YearStatus;
 import org.hito.project.register.RunningProject;
-import org.hito.results.reading.ReadIndicator;
+import org.hito.results.reading.RatedIndicator;
 import org.hito.results.reading.Reading;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 record StatusFacts(
         Initiative initiative,
         @Nullable RunningYear year,
-        List<ReadIndicator> indicators,
+        List<RatedIndicator> indicators,
         FundingSummary funding,
         List<RunningProject> projects,
         List<OverdueTask> tasks,

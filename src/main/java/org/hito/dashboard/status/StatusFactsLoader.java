@@ -21,8 +21,8 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.RequestCache;
 import org.hito.project.register.RunningProject;
 import org.hito.project.register.RunningProjects;
-import org.hito.results.reading.ReadIndicator;
-import org.hito.results.reading.ReadIndicators;
+import org.hito.results.reading.RatedIndicator;
+import org.hito.results.reading.RateIndicators;
 import org.hito.workflow.task.InboxTasks;
 import org.springframework.stereotype.Component;
 
@@ -31,7 +31,7 @@ import org.springframework.stereotype.Component;
 class StatusFactsLoader {
 
     private final RunningYears years;
-    private final ReadIndicators indicators;
+    private final RateIndicators indicators;
     private final FundingSummaries funding;
     private final RunningProjects projects;
     private final InboxTasks tasks;
@@ -42,7 +42,7 @@ class StatusFactsLoader {
 
     StatusFactsLoader(
             RunningYears years,
-            ReadIndicators indicators,
+            RateIndicators indicators,
             FundingSummaries funding,
             RunningProjects projects,
             InboxTasks tasks,
@@ -74,7 +74,7 @@ class StatusFactsLoader {
                 .map(Initiative::id)
                 .toList();
         Map<UUID, RunningYear> yearOf = years.of(open);
-        Map<UUID, List<ReadIndicator>> indicatorsOf = indicators.latest(open);
+        Map<UUID, List<RatedIndicator>> indicatorsOf = indicators.latest(open);
         List<RunningProject> running = projects.of(open);
         Map<UUID, List<RunningProject>> projectsOf = running.stream().collect(groupingBy(RunningProject::initiative));
         Map<UUID, FundingSummary> fundingOf =

@@ -8,7 +8,7 @@ import org.hito.council.round.StalledVotes.StalledVote;
 import org.hito.initiative.Phase;
 import org.hito.platform.web.Amounts;
 import org.hito.platform.web.DateFormatter;
-import org.hito.results.reading.ReadIndicator;
+import org.hito.results.reading.RatedIndicator;
 import org.hito.workflow.task.TaskNames;
 import org.hito.workflow.task.TaskRow;
 import org.springframework.context.MessageSource;
@@ -65,14 +65,14 @@ class StatusTexts {
             return taskNames.of(task);
         } else if (argument instanceof StalledVote vote) {
             return titles.say(vote.title());
-        } else if (argument instanceof ReadIndicator read) {
+        } else if (argument instanceof RatedIndicator read) {
             return comparison(read);
         }
         return argument;
     }
 
     /** Empty if a regional table rates an indicator that lacks one of the two values. */
-    private String comparison(ReadIndicator read) {
+    private String comparison(RatedIndicator read) {
         return read.last() == null || read.expected() == null
                 ? ""
                 : of(

@@ -10,8 +10,8 @@ import org.hito.dashboard.Achievements;
 import org.hito.initiative.InitiativeList.Row;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.web.Amounts;
-import org.hito.results.reading.ReadIndicator;
-import org.hito.results.reading.ReadIndicators;
+import org.hito.results.reading.RatedIndicator;
+import org.hito.results.reading.RateIndicators;
 import org.hito.results.reading.Reading;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -28,12 +28,12 @@ class RecentResults {
 
     record Result(String text, String initiative, LocalDate day, String url) {}
 
-    private final ReadIndicators indicators;
+    private final RateIndicators indicators;
     private final CommunityCalendar calendar;
     private final Amounts amounts;
     private final MessageSource messages;
 
-    RecentResults(ReadIndicators indicators, CommunityCalendar calendar, Amounts amounts, MessageSource messages) {
+    RecentResults(RateIndicators indicators, CommunityCalendar calendar, Amounts amounts, MessageSource messages) {
         this.indicators = indicators;
         this.calendar = calendar;
         this.amounts = amounts;
@@ -46,7 +46,7 @@ class RecentResults {
         if (open.isEmpty()) {
             return List.of();
         }
-        Map<UUID, List<ReadIndicator>> readings =
+        Map<UUID, List<RatedIndicator>> readings =
                 indicators.latest(open.stream().map(Row::id).toList());
         LocalDate since = Achievements.startOfLastTwelveMonths(calendar.today());
         return open.stream()
@@ -68,7 +68,7 @@ class RecentResults {
                         "/initiatives/" + row.id())));
     }
 
-    private Stream<Result> onTrack(Row row, List<ReadIndicator> readings) {
+    private Stream<Result> onTrack(Row row, List<RatedIndicator> readings) {
         return readings.stream().filter(it -> it.reading() == Reading.ON_COURSE).flatMap(it -> Stream.ofNullable(
                         it.last())
                 .map(last -> new Result(

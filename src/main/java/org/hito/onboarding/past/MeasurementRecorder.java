@@ -97,7 +97,7 @@ class MeasurementRecorder {
         Optional<LocalDate> day = row.day("day");
         Optional<BigDecimal> value = row.quantity("value", indicator.unit());
         String source = row.text("source");
-        if (day.filter(it -> !record.wrongInImport(it).isEmpty()).isPresent()) {
+        if (day.filter(it -> !record.validateImported(it).isEmpty()).isPresent()) {
             row.fault("day", Message.of("past.problem.future"));
         }
         if (!row.isValid()) {

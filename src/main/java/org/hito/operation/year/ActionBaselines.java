@@ -38,7 +38,7 @@ public class ActionBaselines {
     public Optional<MissingBaseline> missing(OperatingYear operatingYear, YearAction action) {
         return named(operatingYear, action).stream()
                 .filter(it -> action.ahead() && points.of(operatingYear.initiative(), it).isEmpty())
-                .map(it -> new MissingBaseline(it.name(), points.where(operatingYear.initiative(), it)))
+                .map(it -> new MissingBaseline(it.name(), points.baselinePage(operatingYear.initiative(), it)))
                 .findFirst();
     }
 

@@ -10,8 +10,8 @@ import org.hito.platform.web.DateFormatter;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.measurement.Measurement;
 import org.hito.results.reading.EndedSeries;
-import org.hito.results.reading.ReadIndicator;
-import org.hito.results.reading.ReadIndicators;
+import org.hito.results.reading.RatedIndicator;
+import org.hito.results.reading.RateIndicators;
 import org.hito.results.reading.Reading;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -23,12 +23,12 @@ public class IndicatorSummaries {
     /** @param said whether it is on track, and the values that show it */
     public record IndicatorSummary(String name, String said, String path) {}
 
-    private final ReadIndicators indicators;
+    private final RateIndicators indicators;
     private final YearSubmissionTexts text;
     private final DateFormatter dateFormatter;
     private final Amounts amounts;
 
-    IndicatorSummaries(ReadIndicators indicators, YearSubmissionTexts text, DateFormatter dateFormatter, Amounts amounts) {
+    IndicatorSummaries(RateIndicators indicators, YearSubmissionTexts text, DateFormatter dateFormatter, Amounts amounts) {
         this.indicators = indicators;
         this.text = text;
         this.dateFormatter = dateFormatter;
@@ -42,7 +42,7 @@ public class IndicatorSummaries {
                 .toList();
     }
 
-    private IndicatorSummary summarise(ReadIndicator it, LocalDate since) {
+    private IndicatorSummary summarise(RatedIndicator it, LocalDate since) {
         Measurement last = it.last();
         String why = text.say(
                 it.reason(),

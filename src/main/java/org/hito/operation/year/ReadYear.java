@@ -8,7 +8,7 @@ import org.hito.initiative.TeamAccess;
 import org.hito.operation.plan.YearActions;
 import org.hito.platform.CommunityCalendar;
 import org.hito.results.comparison.CompareFirms;
-import org.hito.results.comparison.ComparisonWords;
+import org.hito.results.comparison.FirmComparisonTexts;
 import org.hito.results.design.EvaluationDesigns;
 import org.hito.workflow.task.DoneStep;
 import org.hito.workflow.task.FormEntries;
@@ -26,7 +26,7 @@ public class ReadYear {
     private final FormEntries entries;
     private final EvaluationDesigns designs;
     private final CompareFirms compare;
-    private final ComparisonWords words;
+    private final FirmComparisonTexts words;
     private final CommunityCalendar calendar;
     private final Clock clock;
     private final TeamAccess team;
@@ -37,7 +37,7 @@ public class ReadYear {
             FormEntries entries,
             EvaluationDesigns designs,
             CompareFirms compare,
-            ComparisonWords words,
+            FirmComparisonTexts words,
             CommunityCalendar calendar,
             Clock clock,
             TeamAccess team,

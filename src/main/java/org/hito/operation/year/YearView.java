@@ -6,7 +6,7 @@ import java.time.LocalDate;
 import java.util.List;
 import org.hito.operation.plan.ActionDependencies;
 import org.hito.operation.plan.YearAction;
-import org.hito.results.design.DesignedPart;
+import org.hito.results.design.EvaluationDesignPart;
 import org.hito.workflow.task.DoneStep;
 import org.jspecify.annotations.Nullable;
 
@@ -60,7 +60,7 @@ public record YearView(
 
     /** The initiative and its cluster are evaluated separately. */
     @Schema(name = "Designed")
-    public record EvaluationDesignSummary(DesignedPart initiative, DesignedPart cluster) {}
+    public record EvaluationDesignSummary(EvaluationDesignPart initiative, EvaluationDesignPart cluster) {}
 
     /**
      * @param said the result in a sentence

@@ -9,7 +9,7 @@ import org.hito.results.indicator.Direction;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.indicator.IndicatorSubject;
 import org.hito.results.indicator.Series;
-import org.hito.results.reading.ReadIndicator;
+import org.hito.results.reading.RatedIndicator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +33,7 @@ public record PublicIndicator(
     public record Value(BigDecimal value, LocalDate on, @Nullable String source) {}
 
     /** Returns null if the indicator has no baseline or no measurement. */
-    static @Nullable PublicIndicator of(ReadIndicator read) {
+    static @Nullable PublicIndicator of(RatedIndicator read) {
         Indicator it = read.indicator();
         Series running = it.running();
         Baseline baseline = it.baseline();

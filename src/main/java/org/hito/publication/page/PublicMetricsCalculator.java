@@ -24,7 +24,7 @@ import org.hito.project.register.Projects;
 import org.hito.publication.page.PublicMetrics.ApprovedYear;
 import org.hito.publication.page.PublicMetrics.Money;
 import org.hito.publication.page.PublicMetrics.Participants;
-import org.hito.results.reading.ReadIndicators;
+import org.hito.results.reading.RateIndicators;
 import org.springframework.stereotype.Component;
 
 /**
@@ -38,7 +38,7 @@ public class PublicMetricsCalculator {
     private final Projects projects;
     private final FundingOfInitiative funding;
     private final VisibleYears years;
-    private final ReadIndicators indicators;
+    private final RateIndicators indicators;
     private final CommunityCalendar calendar;
 
     PublicMetricsCalculator(
@@ -46,7 +46,7 @@ public class PublicMetricsCalculator {
             Projects projects,
             FundingOfInitiative funding,
             VisibleYears years,
-            ReadIndicators indicators,
+            RateIndicators indicators,
             CommunityCalendar calendar) {
         this.actors = actors;
         this.projects = projects;

@@ -22,7 +22,7 @@ public record BaselineChange(
     }
 
     /** Returns the targets as audit data. */
-    List<Map<String, Object>> toldTargets() {
+    List<Map<String, Object>> auditTargets() {
         return targets.stream()
                 .map(it -> Map.<String, Object>of(
                         "value", it.value(), "by", it.by().toString()))

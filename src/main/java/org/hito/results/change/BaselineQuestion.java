@@ -67,7 +67,7 @@ class BaselineQuestion implements TitleTemplates {
     }
 
     @Override
-    public List<String> beginnings(Locale language) {
+    public List<String> prefixes(Locale language) {
         return List.of(beginning(language));
     }
 
@@ -78,14 +78,14 @@ class BaselineQuestion implements TitleTemplates {
     private String text(Indicator indicator, ChangeBaselineForm form) {
         return String.join(
                 "\n",
-                say("results.item.now", said(Objects.requireNonNull(indicator.baseline())), indicator.unit()),
-                say("results.item.then", said(form.read()), indicator.unit()),
+                say("results.item.now", describe(Objects.requireNonNull(indicator.baseline())), indicator.unit()),
+                say("results.item.then", describe(form.read()), indicator.unit()),
                 say("results.item.targets", targets(form.targets())),
                 say("results.item.grounds", form.grounds().strip()),
                 say("results.item.follows"));
     }
 
-    String said(Baseline it) {
+    String describe(Baseline it) {
         return say("results.item.baseline", amounts.unambiguous(it.value()), dateFormatter.day(it.on()), it.source());
     }
 

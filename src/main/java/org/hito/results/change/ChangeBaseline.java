@@ -20,7 +20,7 @@ import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 import org.hito.results.indicator.Baseline;
 import org.hito.results.indicator.Indicator;
-import org.hito.results.indicator.TargetDays;
+import org.hito.results.indicator.TargetDateValidator;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
@@ -121,7 +121,7 @@ public class ChangeBaseline implements FormCommand<Indicator, None> {
                 .with("day", asked.baseline().on().toString())
                 .with("source", asked.baseline().source())
                 .with("targets", question.targets(form.targets()))
-                .with("allTargets", asked.toldTargets())
+                .with("allTargets", asked.auditTargets())
                 .with("item", item.toString())
                 .with("grounds", asked.grounds())
                 .with("askedAt", now.toString()));
@@ -131,7 +131,7 @@ public class ChangeBaseline implements FormCommand<Indicator, None> {
     /** The new baseline's date must follow the current one's and must not be in the future. */
     private List<FieldError> wrong(Indicator indicator, Answers answers) {
         List<FieldError> errors = new ArrayList<>(answers.notAhead("baselineDate", calendar));
-        answers.day("baselineDate").ifPresent(it -> errors.addAll(TargetDays.after(it, answers)));
+        answers.day("baselineDate").ifPresent(it -> errors.addAll(TargetDateValidator.after(it, answers)));
         Baseline running = indicator.baseline();
         if (running != null) {
             errors.addAll(answers.notBefore("baselineDate", running.on()));

@@ -69,7 +69,7 @@ class IndicatorQuestion implements TitleTemplates {
     }
 
     @Override
-    public List<String> beginnings(Locale language) {
+    public List<String> prefixes(Locale language) {
         return List.of(beginning(false, language), beginning(true, language));
     }
 
@@ -79,7 +79,7 @@ class IndicatorQuestion implements TitleTemplates {
 
     private String text(Indicator it, IndicatorChange change) {
         List<String> lines = new ArrayList<>();
-        lines.add(say("results.item.now", baselines.said(Objects.requireNonNull(it.baseline())), it.unit()));
+        lines.add(say("results.item.now", baselines.describe(Objects.requireNonNull(it.baseline())), it.unit()));
         lines.add(say(
                 "results.item.measurements",
                 String.valueOf(measurements.of(it.id()).size())));

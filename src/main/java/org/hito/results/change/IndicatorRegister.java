@@ -17,7 +17,7 @@ import org.hito.results.indicator.Indicator;
 import org.hito.results.indicator.Indicators;
 import org.hito.results.indicator.Responsible;
 import org.hito.results.indicator.Target;
-import org.hito.results.indicator.TargetDays;
+import org.hito.results.indicator.TargetDateValidator;
 import org.hito.results.measurement.LateMeasurements;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.FormPrefill;
@@ -86,7 +86,7 @@ class IndicatorRegister {
                 .beforeSave(this::prepare)
                 .partsSavedBy(this::saveTargets)
                 .approvedBy(approval)
-                .beforeAnnul(row -> late.overtaken(row.id()))
+                .beforeAnnul(row -> late.cancelTask(row.id()))
                 .afterChange(row -> late.review(row.id()))
                 .parts(
                         "results_series",
@@ -105,11 +105,11 @@ class IndicatorRegister {
                 Map.of("team", Responsible.options(responsible.of(row.initiative()))),
                 null,
                 Map.of(),
-                approval.isJudged(indicators.seen(row.id())) ? Map.of(UNIT, help) : Map.of());
+                approval.isJudged(indicators.visible(row.id())) ? Map.of(UNIT, help) : Map.of());
     }
 
     private void show(StoredRow row, ObjectNode columns) {
-        Indicator indicator = indicators.seen(row.id());
+        Indicator indicator = indicators.visible(row.id());
         responsible.of(row.initiative()).stream()
                 .filter(it -> it.id().equals(indicator.responsible()))
                 .forEach(it -> columns.put(RESPONSIBLE, it.username()));
@@ -125,7 +125,7 @@ class IndicatorRegister {
 
     /** Stored values are not checked again: a baseline that was frozen later may lie after a target. */
     private List<FieldError> check(StoredRow row, Answers answers) {
-        Indicator indicator = indicators.seen(row.id());
+        Indicator indicator = indicators.visible(row.id());
         List<FieldError> errors = new ArrayList<>();
         answers.text(NAME)
                 .filter(it -> !NameNormaliser.of(it).equals(NameNormaliser.of(indicator.name())))
@@ -137,7 +137,7 @@ class IndicatorRegister {
                 && !answers.rows(TARGETS).stream()
                         .flatMap(it -> it.day("by").stream())
                         .allMatch(stored::contains)) {
-            errors.addAll(TargetDays.after(baseline.on(), answers));
+            errors.addAll(TargetDateValidator.after(baseline.on(), answers));
         }
         return errors;
     }

@@ -59,8 +59,8 @@ public class CompareFirms {
         values.last(initiative, first(year - 1), last(year - 1)).forEach(it -> before.put(key(it), it.value()));
         List<Enrolment> all = enrolments.of(initiative);
         LocalDate end = last(year);
-        Set<UUID> tookPart = firms(all, it -> joined(it, end) && !gone(it, end));
-        Set<UUID> left = firms(all, it -> joined(it, end) && gone(it, end));
+        Set<UUID> tookPart = firms(all, it -> joined(it, end) && !hadLeft(it, end));
+        Set<UUID> left = firms(all, it -> joined(it, end) && hadLeft(it, end));
         return known.stream()
                 .filter(it -> measured.containsKey(it.id()))
                 .map(it -> {
@@ -102,7 +102,7 @@ public class CompareFirms {
      * Whether the firm had left by that day. Firms removed automatically when the initiative ended count as participants
      * until its last day.
      */
-    private boolean gone(Enrolment it, LocalDate day) {
+    private boolean hadLeft(Enrolment it, LocalDate day) {
         return it.status() == EnrolmentStatus.LEFT
                 && it.decidedBy() != null
                 && it.decidedAt() != null

@@ -14,7 +14,7 @@ public record ComparedFirms(Indicator indicator, FirmGroup tookPart, FirmGroup o
         return indicator.name();
     }
 
-    public Reach reach() {
-        return Reach.of(tookPart, others, missing);
+    public ComparisonReliability reach() {
+        return ComparisonReliability.of(tookPart, others, missing);
     }
 }

@@ -117,7 +117,7 @@ public class DesignEvaluation
         return FormPrefill.of(data);
     }
 
-    private static void put(ObjectNode data, String about, DesignedPart part) {
+    private static void put(ObjectNode data, String about, EvaluationDesignPart part) {
         data.put(about + "What", part.what())
                 .put(about + "Criteria", part.criteria())
                 .put(about + "Baseline", part.baseline())

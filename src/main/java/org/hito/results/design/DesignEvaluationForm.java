@@ -16,12 +16,12 @@ public record DesignEvaluationForm(
         ResultLevel clusterLevel,
         @Nullable String clusterUnintended) {
 
-    DesignedPart initiative() {
-        return new DesignedPart(
+    EvaluationDesignPart initiative() {
+        return new EvaluationDesignPart(
                 initiativeWhat, initiativeCriteria, initiativeBaseline, initiativeLevel, initiativeUnintended);
     }
 
-    DesignedPart cluster() {
-        return new DesignedPart(clusterWhat, clusterCriteria, clusterBaseline, clusterLevel, clusterUnintended);
+    EvaluationDesignPart cluster() {
+        return new EvaluationDesignPart(clusterWhat, clusterCriteria, clusterBaseline, clusterLevel, clusterUnintended);
     }
 }

@@ -12,9 +12,9 @@ import org.hito.results.indicator.IndicatorSubject;
  * @param person the author of this version
  */
 public record EvaluationDesign(
-        UUID initiative, int version, DesignedPart own, DesignedPart cluster, UUID person, Instant at) {
+        UUID initiative, int version, EvaluationDesignPart own, EvaluationDesignPart cluster, UUID person, Instant at) {
 
-    public DesignedPart of(IndicatorSubject subject) {
+    public EvaluationDesignPart of(IndicatorSubject subject) {
         return subject == IndicatorSubject.INITIATIVE ? own : cluster;
     }
 }

@@ -311,7 +311,7 @@ final class ColumnProposal {
                     .filter(it -> it.index() >= proposed.size() || proposed.get(it.index()) == null)
                     .toList();
             boolean named = dates.stream().anyMatch(it -> columns.get(it).isNamed(DAY));
-            choices.add(0, new RivalDates(sheet).choice(dates, otherDates(unused, named)));
+            choices.add(0, new AlternativeDateColumns(sheet).choice(dates, otherDates(unused, named)));
         }
         return choices;
     }

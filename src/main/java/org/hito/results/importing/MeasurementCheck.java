@@ -137,7 +137,7 @@ class MeasurementCheck {
 
     /** A value from before the baseline is history. Each error names the day, because a row can have several. */
     private List<FieldError> dayErrors(RecordMeasurementForm form) {
-        return record.wrongInImport(form.day()).stream()
+        return record.validateImported(form.day()).stream()
                 .map(it -> new FieldError(
                         it.field(),
                         it.code(),

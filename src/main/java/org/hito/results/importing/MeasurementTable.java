@@ -54,7 +54,7 @@ public final class MeasurementTable {
                 add(cell, series.indicator(cell), periods.apply(years.isDoubtful(cell) ? Cell.EMPTY : cell.period()));
             }
         }
-        RivalDates.outsideTheirMonth(mapped, headings, values)
+        AlternativeDateColumns.outsideTheirMonth(mapped, headings, values)
                 .forEach(it -> findings.add(Findings.Kind.OTHER_PERIOD, it));
     }
 

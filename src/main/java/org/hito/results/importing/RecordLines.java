@@ -30,7 +30,7 @@ import org.springframework.context.MessageSource;
         query = {"decimal", "dateOrder", "periodKind", "indicator", "series", "valueColumn"},
         operation = "indicator_lines",
         customPage = true)
-public class RecordLines implements InputCommand<TextImport, RecordLines.SentLines, RecordLines.Recorded> {
+public class RecordLines implements InputCommand<TextImport, RecordLines.RecordLinesRequest, RecordLines.Recorded> {
     static final String NAME = "record-lines";
 
     /**
@@ -38,7 +38,7 @@ public class RecordLines implements InputCommand<TextImport, RecordLines.SentLin
      * @param others unknown keys
      */
     @Schema(name = "SentLines")
-    public record SentLines(
+    public record RecordLinesRequest(
             @Verbatim @Nullable String text,
             @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
             implements ExtraKeys {}
@@ -77,7 +77,7 @@ public class RecordLines implements InputCommand<TextImport, RecordLines.SentLin
     }
 
     @Override
-    public Recorded execute(TextImport subject, SentLines input, InputCheck check) {
+    public Recorded execute(TextImport subject, RecordLinesRequest input, InputCheck check) {
         check.validate();
         MeasurementPreview preview = importer.readText(subject.initiative().id(), input.text(), subject.answers());
         checks.reject(

@@ -33,11 +33,11 @@ import org.springframework.context.MessageSource;
         query = {"decimal", "dateOrder", "periodKind", "indicator", "series", "valueColumn"},
         operation = "lines_right",
         customPage = true)
-public class RecordValidLines implements InputCommand<TextImport, RecordValidLines.SentText, RecordValidLines.TakenIn> {
+public class RecordValidLines implements InputCommand<TextImport, RecordValidLines.RecordValidLinesRequest, RecordValidLines.PartialImportResult> {
 
     /** @param others unknown keys */
     @Schema(name = "SentText")
-    public record SentText(
+    public record RecordValidLinesRequest(
             @Verbatim @Nullable String text,
             @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
             implements ExtraKeys {}
@@ -47,7 +47,7 @@ public class RecordValidLines implements InputCommand<TextImport, RecordValidLin
      * @param batch the id with which the import is annulled; absent if nothing was recorded
      */
     @Schema(name = "TakenIn")
-    public record TakenIn(
+    public record PartialImportResult(
             int recorded,
             String left,
             List<ImportWarning> warnings,
@@ -78,7 +78,7 @@ public class RecordValidLines implements InputCommand<TextImport, RecordValidLin
     }
 
     @Override
-    public TakenIn execute(TextImport subject, SentText input, InputCheck check) {
+    public PartialImportResult execute(TextImport subject, RecordValidLinesRequest input, InputCheck check) {
         check.validate();
         String text = Objects.requireNonNullElse(input.text(), "");
         MeasurementPreview preview = importer.readText(subject.initiative().id(), text, subject.answers());
@@ -88,7 +88,7 @@ public class RecordValidLines implements InputCommand<TextImport, RecordValidLin
                 .filter(it -> !invalidRows.contains(it.read().row()))
                 .toList();
         UUID batch = writer.write(subject, ready);
-        return new TakenIn(
+        return new PartialImportResult(
                 ready.size(),
                 invalidRows.isEmpty() ? "" : remainder(text, preview, invalidRows),
                 preview.warnings(texts),

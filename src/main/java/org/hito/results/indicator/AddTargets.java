@@ -27,13 +27,13 @@ import org.springframework.core.annotation.Order;
 public class AddTargets implements FormCommand<Indicator, None> {
 
     private final IndicatorTable table;
-    private final IndicatorTrail trail;
+    private final IndicatorAuditWriter auditLog;
     private final CommunityCalendar calendar;
     private final TeamAccess access;
 
-    AddTargets(IndicatorTable table, IndicatorTrail trail, CommunityCalendar calendar, TeamAccess access) {
+    AddTargets(IndicatorTable table, IndicatorAuditWriter auditLog, CommunityCalendar calendar, TeamAccess access) {
         this.table = table;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.calendar = calendar;
         this.access = access;
     }
@@ -51,11 +51,11 @@ public class AddTargets implements FormCommand<Indicator, None> {
     @Override
     public None execute(Indicator indicator, FormInput input) {
         List<Target> targets = input.validate(
-                        AddTargetsForm.class, answers -> TargetDays.after(last(indicator), answers))
+                        AddTargetsForm.class, answers -> TargetDateValidator.after(last(indicator), answers))
                 .targets();
         Series running = indicator.running();
-        table.aim(indicator.id(), running.number(), running.targets().size(), targets);
-        trail.aimed(indicator, targets);
+        table.addTargets(indicator.id(), running.number(), running.targets().size(), targets);
+        auditLog.targetsAdded(indicator, targets);
         return None.NONE;
     }
 

@@ -46,7 +46,7 @@ public class DefineIndicator implements FormCommand<Initiative, Indicator>, Subj
     private final TeamAccess access;
     private final Responsible responsible;
     private final IndicatorTable table;
-    private final IndicatorTrail trail;
+    private final IndicatorAuditWriter auditLog;
     private final CommunityCalendar calendar;
     private final Clock clock;
     private final JsonMapper json;
@@ -57,7 +57,7 @@ public class DefineIndicator implements FormCommand<Initiative, Indicator>, Subj
             TeamAccess access,
             Responsible responsible,
             IndicatorTable table,
-            IndicatorTrail trail,
+            IndicatorAuditWriter auditLog,
             CommunityCalendar calendar,
             Clock clock,
             JsonMapper json,
@@ -66,7 +66,7 @@ public class DefineIndicator implements FormCommand<Initiative, Indicator>, Subj
         this.access = access;
         this.responsible = responsible;
         this.table = table;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.calendar = calendar;
         this.clock = clock;
         this.json = json;
@@ -145,7 +145,7 @@ public class DefineIndicator implements FormCommand<Initiative, Indicator>, Subj
                 clock.instant(),
                 List.of(new Series(1, baseline, form.targets())));
         table.add(made);
-        trail.defined(made);
+        auditLog.defined(made);
         return table.find(made.id()).orElseThrow();
     }
 
@@ -162,7 +162,7 @@ public class DefineIndicator implements FormCommand<Initiative, Indicator>, Subj
     private List<FieldError> wrong(UUID initiative, Answers answers) {
         List<FieldError> errors = new ArrayList<>(answers.notAhead("baselineDate", calendar));
         answers.text("name").ifPresent(it -> errors.addAll(indicators.nameTaken(initiative, it)));
-        answers.day("baselineDate").ifPresent(it -> errors.addAll(TargetDays.after(it, answers)));
+        answers.day("baselineDate").ifPresent(it -> errors.addAll(TargetDateValidator.after(it, answers)));
         return errors;
     }
 

@@ -27,13 +27,13 @@ import org.springframework.core.annotation.Order;
 public class FreezeBaseline implements FormCommand<Indicator, None> {
 
     private final IndicatorTable table;
-    private final IndicatorTrail trail;
+    private final IndicatorAuditWriter auditLog;
     private final CommunityCalendar calendar;
     private final TeamAccess access;
 
-    FreezeBaseline(IndicatorTable table, IndicatorTrail trail, CommunityCalendar calendar, TeamAccess access) {
+    FreezeBaseline(IndicatorTable table, IndicatorAuditWriter auditLog, CommunityCalendar calendar, TeamAccess access) {
         this.table = table;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.calendar = calendar;
         this.access = access;
     }
@@ -60,7 +60,7 @@ public class FreezeBaseline implements FormCommand<Indicator, None> {
                         FreezeBaselineForm.class, answers -> answers.notAhead("baselineDate", calendar))
                 .read();
         table.freeze(indicator.id(), indicator.running().number(), baseline);
-        trail.frozen(indicator, baseline);
+        auditLog.frozen(indicator, baseline);
         return None.NONE;
     }
 }

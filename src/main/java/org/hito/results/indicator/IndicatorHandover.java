@@ -19,12 +19,12 @@ class IndicatorHandover {
 
     private final Successors successors;
     private final IndicatorTable table;
-    private final IndicatorTrail trail;
+    private final IndicatorAuditWriter auditLog;
 
-    IndicatorHandover(Successors successors, IndicatorTable table, IndicatorTrail trail) {
+    IndicatorHandover(Successors successors, IndicatorTable table, IndicatorAuditWriter auditLog) {
         this.successors = successors;
         this.table = table;
-        this.trail = trail;
+        this.auditLog = auditLog;
     }
 
     @EventListener
@@ -44,7 +44,7 @@ class IndicatorHandover {
             for (Indicator indicator : table.of(List.of(initiative))) {
                 if (!handover.remaining().contains(indicator.responsible())) {
                     table.reassign(indicator.id(), handover.person());
-                    trail.reassigned(indicator, handover.person());
+                    auditLog.reassigned(indicator, handover.person());
                 }
             }
         });

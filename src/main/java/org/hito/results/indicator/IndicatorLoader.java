@@ -17,7 +17,7 @@ class IndicatorLoader implements SubjectLoader<Indicator> {
 
     @Override
     public Indicator find(Target target) {
-        return indicators.seen(target.id(Indicators.NOT_FOUND));
+        return indicators.visible(target.id(Indicators.NOT_FOUND));
     }
 
     @Override

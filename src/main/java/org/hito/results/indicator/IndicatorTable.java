@@ -118,11 +118,11 @@ class IndicatorTable {
         } else {
             schedule.refresh(indicator);
         }
-        aim(indicator, series.number(), 0, series.targets());
+        addTargets(indicator, series.number(), 0, series.targets());
     }
 
     /** @param from the position of the first new target */
-    void aim(UUID indicator, int series, int from, List<Target> targets) {
+    void addTargets(UUID indicator, int series, int from, List<Target> targets) {
         int position = from;
         for (Target target : targets) {
             jdbc.sql("INSERT INTO results_target (indicator, series, position, value, by_day) VALUES (?, ?, ?, ?, ?)")
@@ -135,7 +135,7 @@ class IndicatorTable {
         jdbc.sql("DELETE FROM results_target WHERE indicator = ? AND series = ?")
                 .params(indicator, series)
                 .update();
-        aim(indicator, series, 0, targets);
+        addTargets(indicator, series, 0, targets);
     }
 
     void freeze(UUID indicator, int series, Baseline baseline) {

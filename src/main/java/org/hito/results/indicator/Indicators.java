@@ -73,7 +73,7 @@ public class Indicators {
         return table.find(id).orElseThrow(() -> new NotFound(NOT_FOUND));
     }
 
-    public Indicator seen(UUID id) {
+    public Indicator visible(UUID id) {
         return asOfReader.readExisting("results_indicator", id, () -> known(id));
     }
 
@@ -91,7 +91,7 @@ public class Indicators {
 
     /** Starts a new series with another baseline. The caller holds the lock. */
     @Transactional(propagation = Propagation.MANDATORY)
-    public void begin(Indicator it, Baseline baseline, List<Target> targets) {
+    public void startSeries(Indicator it, Baseline baseline, List<Target> targets) {
         table.begin(it.id(), new Series(it.running().number() + 1, baseline, targets, clock.instant()));
     }
 

@@ -40,7 +40,7 @@ final class ScheduledIndicators {
         for (JsonNode activity : answers.path("activities")) {
             if (KEYS.stream().allMatch(activity::hasNonNull)) {
                 Scheduled one = read(activity, frequency);
-                found.merge((one.name() + "/" + one.unit()).toLowerCase(Locale.ROOT), one, ScheduledIndicators::both);
+                found.merge((one.name() + "/" + one.unit()).toLowerCase(Locale.ROOT), one, ScheduledIndicators::merge);
             }
         }
         return List.copyOf(found.values());
@@ -64,7 +64,7 @@ final class ScheduledIndicators {
     }
 
     /** Merges two descriptions of one indicator, using the earlier baseline. */
-    private static Scheduled both(Scheduled one, Scheduled other) {
+    private static Scheduled merge(Scheduled one, Scheduled other) {
         Scheduled first = other.baseline().on().isBefore(one.baseline().on()) ? other : one;
         List<Target> targets = new ArrayList<>(one.targets());
         other.targets().stream().filter(it -> !targets.contains(it)).forEach(targets::add);

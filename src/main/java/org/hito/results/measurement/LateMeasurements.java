@@ -34,7 +34,7 @@ public class LateMeasurements {
     private final Measurements measurements;
     private final Processes processes;
     private final CommunityCalendar calendar;
-    private final LateTable table;
+    private final LateMeasurementTable table;
     private final MeasurementSchedule schedule;
     private final Initiatives initiatives;
 
@@ -43,7 +43,7 @@ public class LateMeasurements {
             Measurements measurements,
             Processes processes,
             CommunityCalendar calendar,
-            LateTable table,
+            LateMeasurementTable table,
             MeasurementSchedule schedule,
             Initiatives initiatives) {
         this.indicators = indicators;
@@ -58,11 +58,11 @@ public class LateMeasurements {
     /** Opens a task for each overdue measurement that has none. Running it on a second instance creates no duplicates. */
     @Transactional
     @OnTheHour
-    public void ask() {
+    public void openOverdueTasks() {
         schedule.refreshAll();
         Map<UUID, Measurement> newest = measurements.newest();
         for (Indicator it : indicators.operating()) {
-            askIfLate(it, due(it, newest.get(it.id())));
+            openTaskIfLate(it, due(it, newest.get(it.id())));
         }
     }
 
@@ -73,10 +73,10 @@ public class LateMeasurements {
         for (Indicator it : indicators.withIds(List.of(id))) {
             LocalDate due = due(it, measurements.latest(List.of(id)).get(id));
             if (!table.asksFor(id, due)) {
-                overtaken(id);
+                cancelTask(id);
             }
             if (initiatives.get(it.initiative()).status() == InitiativeStatus.OPERATING) {
-                askIfLate(it, due);
+                openTaskIfLate(it, due);
             }
         }
     }
@@ -85,7 +85,7 @@ public class LateMeasurements {
         return it.due(day(it, newest), calendar.dayOf(it.followedSince()));
     }
 
-    private void askIfLate(Indicator it, LocalDate due) {
+    private void openTaskIfLate(Indicator it, LocalDate due) {
         if (calendar.past(due) && table.add(it.id(), due)) {
             processes.start(
                     PROCESS,
@@ -100,12 +100,12 @@ public class LateMeasurements {
     }
 
     /** Called when the measurement was recorded through its task. */
-    void settled(UUID indicator) {
+    void taskCompleted(UUID indicator) {
         table.remove(indicator);
     }
 
     /** Ends the open task, because the indicator was measured without it or is annulled. */
-    public void overtaken(UUID indicator) {
+    public void cancelTask(UUID indicator) {
         if (table.remove(indicator)) {
             processes.tell(MEASURED, PROCESS, indicator.toString(), Map.of());
         }
@@ -114,6 +114,6 @@ public class LateMeasurements {
     @EventListener
     @Transactional(propagation = Propagation.MANDATORY)
     public void on(InitiativeWithdrawn event) {
-        table.of(event.initiative()).forEach(this::overtaken);
+        table.of(event.initiative()).forEach(this::cancelTask);
     }
 }

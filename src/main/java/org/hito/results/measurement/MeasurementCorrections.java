@@ -55,11 +55,11 @@ class MeasurementCorrections {
         return offered;
     }
 
-    boolean gone(Indicator indicator, @Nullable String named) {
-        return named != null && !named.equals(NONE) && meant(indicator, named).isEmpty();
+    boolean isStale(Indicator indicator, @Nullable String named) {
+        return named != null && !named.equals(NONE) && findCorrected(indicator, named).isEmpty();
     }
 
-    Optional<Measurement> meant(Indicator indicator, @Nullable String named) {
+    Optional<Measurement> findCorrected(Indicator indicator, @Nullable String named) {
         return named == null
                 ? Optional.empty()
                 : running(indicator).stream()

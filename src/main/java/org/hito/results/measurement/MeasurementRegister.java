@@ -85,7 +85,7 @@ class MeasurementRegister {
         List<FieldError> errors = new ArrayList<>(answers.notAhead(DAY, calendar));
         answers.text(INDICATOR)
                 .filter(id -> isMoved(row, id, answers.text(DAY).orElse("")))
-                .map(id -> series(row, indicators.seen(UUID.fromString(id))).baseline())
+                .map(id -> series(row, indicators.visible(UUID.fromString(id))).baseline())
                 .filter(baseline -> !LocalDate.parse(row.text("on_day")).isBefore(baseline.on()))
                 .ifPresent(baseline -> errors.addAll(answers.notBefore(DAY, baseline.on())));
         return errors;

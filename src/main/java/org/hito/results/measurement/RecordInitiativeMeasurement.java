@@ -99,7 +99,7 @@ public class RecordInitiativeMeasurement implements FormCommand<Initiative, Meas
         RecordInitiativeMeasurementForm form = input.validate(RecordInitiativeMeasurementForm.class);
         ObjectNode data = input.data().deepCopy().without(INDICATOR);
         if (!StringUtils.hasText(form.source())) {
-            data.put("source", indicators.seen(form.indicator()).source());
+            data.put("source", indicators.visible(form.indicator()).source());
         }
         return commands.submit(RecordMeasurement.class, form.indicator(), data);
     }

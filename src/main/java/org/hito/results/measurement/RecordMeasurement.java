@@ -114,7 +114,7 @@ public class RecordMeasurement implements FormCommand<Indicator, Measurement> {
                         answers.day("day").orElse(null),
                         answers.text(MeasurementCorrections.FIELD).orElse(null)));
         Measurement made = keep(indicator, form, input.evidence());
-        late.overtaken(indicator.id());
+        late.cancelTask(indicator.id());
         return made;
     }
 
@@ -125,9 +125,9 @@ public class RecordMeasurement implements FormCommand<Indicator, Measurement> {
 
     /** Records the measurement submitted in an overdue-measurement task. */
     @Transactional(propagation = Propagation.MANDATORY)
-    public void asked(UUID id, RecordMeasurementForm form) {
+    public void recordFromTask(UUID id, RecordMeasurementForm form) {
         keep(indicators.locked(id), form, Map.of());
-        late.settled(id);
+        late.taskCompleted(id);
     }
 
     /** Records a batch of validated measurements, and returns them as items of their import. The caller checks the permission. */
@@ -138,7 +138,7 @@ public class RecordMeasurement implements FormCommand<Indicator, Measurement> {
                 forms.stream().map(it -> createAndLog(indicator, it, Map.of())).toList();
         measurements.addAll(id, made);
         if (made.stream().anyMatch(it -> !indicator.precedesBaseline(it.on()))) {
-            late.overtaken(id);
+            late.cancelTask(id);
         }
         return made.stream()
                 .map(it -> ImportItem.created(Measurement.TYPE, it.id()))
@@ -153,7 +153,7 @@ public class RecordMeasurement implements FormCommand<Indicator, Measurement> {
     }
 
     private Measurement createAndLog(Indicator indicator, RecordMeasurementForm form, Map<String, String> evidence) {
-        Measurement wrong = corrections.meant(indicator, form.corrects()).orElse(null);
+        Measurement wrong = corrections.findCorrected(indicator, form.corrects()).orElse(null);
         Measurement made = new Measurement(
                 UUID.randomUUID(),
                 indicator.id(),
@@ -165,7 +165,7 @@ public class RecordMeasurement implements FormCommand<Indicator, Measurement> {
                 currentUser.person(),
                 clock.instant(),
                 wrong == null ? null : wrong.id());
-        auditLog.record(told(indicator, wrong)
+        auditLog.record(auditEntry(indicator, wrong)
                 .with("id", made.id().toString())
                 .with("about", indicator.id().toString())
                 .with("indicator", indicator.name())
@@ -178,7 +178,7 @@ public class RecordMeasurement implements FormCommand<Indicator, Measurement> {
         return made;
     }
 
-    private static AuditEntry told(Indicator indicator, @Nullable Measurement wrong) {
+    private static AuditEntry auditEntry(Indicator indicator, @Nullable Measurement wrong) {
         AuditStream initiative = AuditStream.initiative(indicator.initiative());
         return wrong == null
                 ? AuditEntry.of(initiative, "results.measured")
@@ -197,7 +197,7 @@ public class RecordMeasurement implements FormCommand<Indicator, Measurement> {
     }
 
     /** An import also accepts historical values from before the baseline. */
-    public List<FieldError> wrongInImport(LocalDate day) {
+    public List<FieldError> validateImported(LocalDate day) {
         return calendar.ahead(day) ? List.of(FieldError.notAfter("day", calendar.today())) : List.of();
     }
 
@@ -211,7 +211,7 @@ public class RecordMeasurement implements FormCommand<Indicator, Measurement> {
         if (day != null && baseline != null && day.isBefore(baseline.on())) {
             errors.add(FieldError.notBefore("day", baseline.on()));
         }
-        if (corrections.gone(indicator, corrects)) {
+        if (corrections.isStale(indicator, corrects)) {
             errors.add(FieldError.of(MeasurementCorrections.FIELD, "option"));
         }
         return errors;

@@ -108,7 +108,7 @@ class ResultRecords implements RecordDeclaration {
                 .page("/indicators/{id}")
                 .listedOn("/initiatives/{id}/results")
                 .titledBy("name")
-                .linkedBy(EntryLinks.idOrSubject("indicator", "results."), 100, indicatorList::seen)
+                .linkedBy(EntryLinks.idOrSubject("indicator", "results."), 100, indicatorList::visible)
                 .files(PageFiles.of("/indicators/{id}", FILES))
                 .evidence(FILES)
                 .shownOn(PageContent.initiative("/initiatives/{id}/results", INDICATOR, MEASUREMENT))

@@ -52,13 +52,13 @@ public record IndicatorChart(
     private record Point(String kind, LocalDate day, BigDecimal value) {}
 
     /** Returns null if the data cover fewer than two dates. */
-    public static @Nullable IndicatorChart of(ReadIndicator read) {
+    public static @Nullable IndicatorChart of(RatedIndicator read) {
         Indicator indicator = read.indicator();
         List<List<Point>> ways = new ArrayList<>();
         List<List<Point>> walked = new ArrayList<>();
         for (Series series : indicator.series()) {
-            ways.add(way(series, end(indicator.series(), series)));
-            walked.add(walked(series, end(indicator.series(), series), read.measurements()));
+            ways.add(plannedPoints(series, end(indicator.series(), series)));
+            walked.add(measuredPoints(series, end(indicator.series(), series), read.measurements()));
         }
         List<Point> all = Stream.concat(ways.stream(), walked.stream())
                 .flatMap(List::stream)
@@ -70,7 +70,7 @@ public record IndicatorChart(
         if (first.equals(last)) {
             return null;
         }
-        Scale scale = Scale.of(all.stream().map(Point::value).toList());
+        ChartScale scale = ChartScale.of(all.stream().map(Point::value).toList());
         Frame frame = new Frame(first, last, scale);
         return new IndicatorChart(
                 ways.stream().filter(it -> it.size() > 1).map(frame::line).toList(),
@@ -98,14 +98,14 @@ public record IndicatorChart(
                 .orElse(LocalDate.MAX);
     }
 
-    private static List<Point> way(Series series, LocalDate end) {
+    private static List<Point> plannedPoints(Series series, LocalDate end) {
         return Stream.concat(
                         baseline(series), series.targets().stream().map(it -> new Point("target", it.by(), it.value())))
                 .filter(it -> !it.day().isAfter(end))
                 .toList();
     }
 
-    private static List<Point> walked(Series series, LocalDate end, List<Measurement> measurements) {
+    private static List<Point> measuredPoints(Series series, LocalDate end, List<Measurement> measurements) {
         return Stream.concat(
                         baseline(series),
                         measurements.stream()
@@ -120,7 +120,7 @@ public record IndicatorChart(
         return baseline == null ? Stream.empty() : Stream.of(new Point("baseline", baseline.on(), baseline.value()));
     }
 
-    private record Frame(LocalDate first, LocalDate last, Scale scale) {
+    private record Frame(LocalDate first, LocalDate last, ChartScale scale) {
 
         double x(LocalDate day) {
             double share = (double) ChronoUnit.DAYS.between(first, day) / ChronoUnit.DAYS.between(first, last);

@@ -17,10 +17,10 @@ import org.springframework.stereotype.Component;
 @Component
 class IndicatorLiveTable implements RecordDeclaration {
 
-    private final ReadIndicators indicators;
+    private final RateIndicators indicators;
     private final CommunityCalendar calendar;
 
-    IndicatorLiveTable(ReadIndicators indicators, CommunityCalendar calendar) {
+    IndicatorLiveTable(RateIndicators indicators, CommunityCalendar calendar) {
         this.indicators = indicators;
         this.calendar = calendar;
     }
@@ -32,7 +32,7 @@ class IndicatorLiveTable implements RecordDeclaration {
     }
 
     private LiveTable table() {
-        Lookup<ReadIndicator> read = Lookup.byUuid(indicators::latestById);
+        Lookup<RatedIndicator> read = Lookup.byUuid(indicators::latestById);
         return LiveTable.of(
                         "indicators",
                         """
@@ -69,13 +69,13 @@ class IndicatorLiveTable implements RecordDeclaration {
                         Type.DATE,
                         read,
                         it -> it.last() == null ? null : it.last().on())
-                .computed("expected", Type.DECIMAL, read, ReadIndicator::expected)
-                .computed("reading", Type.TEXT, read, ReadIndicator::reading)
+                .computed("expected", Type.DECIMAL, read, RatedIndicator::expected)
+                .computed("reading", Type.TEXT, read, RatedIndicator::reading)
                 .labelled("status", Reading.values())
-                .computed("due", Type.DATE, read, ReadIndicator::due);
+                .computed("due", Type.DATE, read, RatedIndicator::due);
     }
 
-    private Optional<Target> target(ReadIndicator indicator) {
+    private Optional<Target> target(RatedIndicator indicator) {
         return Optional.ofNullable(indicator.next(calendar.today()));
     }
 }

@@ -39,7 +39,7 @@ public class StartingPoints {
 
     /** Returns empty if no value is known. */
     public Optional<StartingPoint> of(UUID initiative, NamedIndicator named) {
-        return alike(initiative, named)
+        return withSameName(initiative, named)
                 .flatMap(it -> Optional.ofNullable(it.baseline()).stream())
                 .findFirst()
                 .map(it -> new StartingPoint(named.name(), it.value(), it.on(), it.source()))
@@ -48,8 +48,8 @@ public class StartingPoints {
     }
 
     /** Returns the URL of the page on which the missing baseline can be entered. */
-    public String where(UUID initiative, NamedIndicator named) {
-        return alike(initiative, named)
+    public String baselinePage(UUID initiative, NamedIndicator named) {
+        return withSameName(initiative, named)
                 .findFirst()
                 .map(it -> "/indicators/" + it.id() + "/baseline")
                 .orElseGet(() -> "/initiatives/" + initiative + "/results/new?name="
@@ -91,7 +91,7 @@ public class StartingPoints {
                 .list();
     }
 
-    private Stream<Indicator> alike(UUID initiative, NamedIndicator named) {
+    private Stream<Indicator> withSameName(UUID initiative, NamedIndicator named) {
         return indicators.all(initiative).stream()
                 .filter(it -> NameNormaliser.of(it.name()).equals(NameNormaliser.of(named.name())));
     }

@@ -23,8 +23,8 @@ import org.hito.results.indicator.Indicators;
 import org.hito.results.measurement.IndicatorSample;
 import org.hito.results.measurement.Measurement;
 import org.hito.results.measurement.Measurements;
-import org.hito.results.reading.ReadIndicator;
-import org.hito.results.reading.ReadIndicators;
+import org.hito.results.reading.RatedIndicator;
+import org.hito.results.reading.RateIndicators;
 import org.hito.testing.Answer;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.BeforeEach;
@@ -85,7 +85,7 @@ class ImportAnnulmentTest {
         String indicator = IndicatorSample.define(scene, "Sacos");
         JsonNode before = scene.get(scene.path() + "/status");
         Supplier<List<Object>> reading = () -> {
-            ReadIndicator read = scene.bean(ReadIndicators.class)
+            RatedIndicator read = scene.bean(RateIndicators.class)
                     .read(scene.bean(Indicators.class).ofTask(UUID.fromString(indicator)));
             return List.of(read.reading(), read.reason(), read.due());
         };

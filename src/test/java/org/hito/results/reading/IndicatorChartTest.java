@@ -16,7 +16,7 @@ import org.hito.results.indicator.ResultArea;
 import org.hito.results.indicator.ResultLevel;
 import org.hito.results.indicator.Series;
 import org.hito.results.measurement.Measurement;
-import org.hito.results.reading.ToldValue.Kind;
+import org.hito.results.reading.IndicatorValueRow.Kind;
 import org.junit.jupiter.api.Test;
 
 /** Tests the chart when a new baseline is dated before the last measurement. */
@@ -47,7 +47,7 @@ class IndicatorChartTest {
                             List.of(),
                             Instant.parse("2026-12-20T12:00:00Z"))));
 
-    private final ReadIndicator read = new ReadIndicator(
+    private final RatedIndicator read = new RatedIndicator(
             indicator,
             List.of(
                     measured(1, LocalDate.of(2025, 6, 1)),
@@ -76,7 +76,7 @@ class IndicatorChartTest {
     @Test
     void its_table_goes_by_day_and_says_what_counts_no_more() {
         assertThat(read.values())
-                .extracting(ToldValue::kind)
+                .extracting(IndicatorValueRow::kind)
                 .containsExactly(Kind.BASELINE, Kind.MEASURED, Kind.ANOTHER_BASELINE, Kind.EARLIER, Kind.MEASURED);
     }
 

@@ -45,7 +45,7 @@ class IndicatorReadingTest {
         Baseline baseline = new Baseline(from, START, "Encuesta");
         Series series = new Series(1, baseline, List.of(new Target(to, START.plusDays(100))));
 
-        int found = new Course(baseline, series, direction).lag(START.plusDays(days), measured);
+        int found = new TargetPath(baseline, series, direction).lag(START.plusDays(days), measured);
 
         assertThat(found).isEqualTo(lag);
         assertThat(read("COMPARABLE", 1, found)).isEqualTo(reading.name());
@@ -59,7 +59,7 @@ class IndicatorReadingTest {
 
     private static Object read(String basis, int missed, int lag) {
         return DecisionTables.evaluate(
-                        "results", ReadIndicators.DECISION, Map.of("basis", basis, "missed", missed, "lag", lag))
+                        "results", RateIndicators.DECISION, Map.of("basis", basis, "missed", missed, "lag", lag))
                 .get(0)
                 .get("reading");
     }

@@ -50,7 +50,7 @@ class IndicatorWebTest {
     Indicators indicators;
 
     @Autowired
-    ReadIndicators read;
+    RateIndicators read;
 
     @Autowired
     JdbcClient jdbc;
@@ -192,14 +192,14 @@ class IndicatorWebTest {
         jdbc.sql("UPDATE initiative SET status = 'OPERATING' WHERE id = ?")
                 .param(stage.initiative())
                 .update();
-        late.ask();
+        late.openOverdueTasks();
         assertThat(scene.waiting(stage)).doesNotContain(TASK);
 
         jdbc.sql("UPDATE results_indicator SET defined_at = defined_at - interval '2 years' WHERE initiative = ?")
                 .param(stage.initiative())
                 .update();
-        late.ask();
-        late.ask();
+        late.openOverdueTasks();
+        late.openOverdueTasks();
         assertThat(scene.waiting(stage)).filteredOn(TASK::equals).hasSize(2);
 
         scene.workOn(stage, TASK);
@@ -244,7 +244,7 @@ class IndicatorWebTest {
         jdbc.sql("UPDATE results_indicator SET defined_at = defined_at - interval '2 years' WHERE initiative = ?")
                 .param(stage.initiative())
                 .update();
-        late.ask();
+        late.openOverdueTasks();
         String task = "/tasks/"
                 + scene.open(stage).get(scene.waiting(stage).indexOf(TASK)).id();
 

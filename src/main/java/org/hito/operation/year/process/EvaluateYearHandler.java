@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.operation.year.OperatingYear;
 import org.hito.operation.year.OperatingYearRepository;
-import org.hito.results.design.DesignWords;
+import org.hito.results.design.EvaluationDesignFormatter;
 import org.hito.results.design.EvaluationDesigns;
 import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.FormPrefill;
@@ -20,12 +20,12 @@ class EvaluateYearHandler implements FormHandler<EvaluateYearForm> {
 
     private final OperatingYearRepository operatingYearRepository;
     private final EvaluationDesigns designs;
-    private final DesignWords words;
+    private final EvaluationDesignFormatter words;
     private final MessageSource messages;
     private final JsonMapper json;
 
     EvaluateYearHandler(
-            OperatingYearRepository operatingYearRepository, EvaluationDesigns designs, DesignWords words, MessageSource messages, JsonMapper json) {
+            OperatingYearRepository operatingYearRepository, EvaluationDesigns designs, EvaluationDesignFormatter words, MessageSource messages, JsonMapper json) {
         this.operatingYearRepository = operatingYearRepository;
         this.designs = designs;
         this.words = words;
@@ -37,7 +37,7 @@ class EvaluateYearHandler implements FormHandler<EvaluateYearForm> {
     public FormPrefill prefill(TaskFacts task) {
         OperatingYear operatingYear = operatingYearRepository.get(UUID.fromString(task.businessKey()));
         String design = designs.last(operatingYear.initiative())
-                .map(words::told)
+                .map(words::format)
                 .orElseGet(
                         () -> messages.getMessage("operation.design.missing", null, LocaleContextHolder.getLocale()));
         return FormPrefill.of(json.createObjectNode().put("design", design).put("goal", operatingYear.goal()));

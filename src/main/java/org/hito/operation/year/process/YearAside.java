@@ -10,7 +10,7 @@ import org.hito.operation.year.OperatingYear;
 import org.hito.operation.year.YearModel;
 import org.hito.operation.year.OperatingYearRepository;
 import org.hito.results.comparison.CompareFirms;
-import org.hito.results.comparison.ComparisonWords;
+import org.hito.results.comparison.FirmComparisonTexts;
 import org.hito.results.design.EvaluationDesigns;
 import org.hito.workflow.task.TaskAside;
 import org.hito.workflow.task.TaskFacts;
@@ -30,7 +30,7 @@ class YearAside implements TaskAside {
     private final ActionBaselines start;
     private final IndicatorSummaries indicators;
     private final CompareFirms compare;
-    private final ComparisonWords words;
+    private final FirmComparisonTexts words;
     private final EvaluationDesigns designs;
     private final MessageSource messages;
 
@@ -40,7 +40,7 @@ class YearAside implements TaskAside {
             ActionBaselines start,
             IndicatorSummaries indicators,
             CompareFirms compare,
-            ComparisonWords words,
+            FirmComparisonTexts words,
             EvaluationDesigns designs,
             MessageSource messages) {
         this.operatingYearRepository = operatingYearRepository;

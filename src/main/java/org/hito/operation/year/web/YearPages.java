@@ -27,8 +27,8 @@ import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.platform.web.ListExport;
 import org.hito.results.design.DesignEvaluation;
-import org.hito.results.reading.ReadIndicator;
-import org.hito.results.reading.ReadIndicators;
+import org.hito.results.reading.RatedIndicator;
+import org.hito.results.reading.RateIndicators;
 import org.hito.results.reading.Reading;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -41,7 +41,7 @@ class YearPages {
 
     private final VisibleYears years;
     private final ReadYear read;
-    private final ReadIndicators indicators;
+    private final RateIndicators indicators;
     private final ConditionList conditions;
     private final InitiativeFrames frames;
     private final YearActions actions;
@@ -53,7 +53,7 @@ class YearPages {
     YearPages(
             VisibleYears years,
             ReadYear read,
-            ReadIndicators indicators,
+            RateIndicators indicators,
             ConditionList conditions,
             InitiativeFrames frames,
             YearActions actions,
@@ -97,7 +97,7 @@ class YearPages {
         model.addAttribute("approver", importedPlans.approver(operatingYear).orElse(null));
         YearView view = read.of(operatingYear);
         model.addAttribute("view", view);
-        List<ReadIndicator> measured = operatingYear.status() == YearStatus.CLOSED ? List.of() : indicators.of(initiative);
+        List<RatedIndicator> measured = operatingYear.status() == YearStatus.CLOSED ? List.of() : indicators.of(initiative);
         model.addAttribute("indicators", measured);
         model.addAttribute(
                 "onCourse",

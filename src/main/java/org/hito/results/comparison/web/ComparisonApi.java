@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.platform.Ids;
 import org.hito.results.comparison.CompareFirms;
-import org.hito.results.comparison.ComparisonWords;
+import org.hito.results.comparison.FirmComparisonTexts;
 import org.hito.results.comparison.FirmGroup;
-import org.hito.results.comparison.Reach;
+import org.hito.results.comparison.ComparisonReliability;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -19,9 +19,9 @@ import org.springframework.web.bind.annotation.RestController;
 class ComparisonApi {
 
     private final CompareFirms compare;
-    private final ComparisonWords words;
+    private final FirmComparisonTexts words;
 
-    ComparisonApi(CompareFirms compare, ComparisonWords words) {
+    ComparisonApi(CompareFirms compare, FirmComparisonTexts words) {
         this.compare = compare;
         this.words = words;
     }
@@ -38,7 +38,7 @@ class ComparisonApi {
             FirmGroup tookPart,
             FirmGroup others,
             int missing,
-            Reach reach,
+            ComparisonReliability reach,
             String trust) {}
 
     /**

@@ -5,7 +5,7 @@ import java.util.UUID;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.platform.Ids;
 import org.hito.results.comparison.CompareFirms;
-import org.hito.results.comparison.ComparisonWords;
+import org.hito.results.comparison.FirmComparisonTexts;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -18,10 +18,10 @@ import org.springframework.web.bind.annotation.RequestParam;
 class ComparisonPages {
 
     private final CompareFirms compare;
-    private final ComparisonWords words;
+    private final FirmComparisonTexts words;
     private final InitiativeFrames frames;
 
-    ComparisonPages(CompareFirms compare, ComparisonWords words, InitiativeFrames frames) {
+    ComparisonPages(CompareFirms compare, FirmComparisonTexts words, InitiativeFrames frames) {
         this.compare = compare;
         this.words = words;
         this.frames = frames;

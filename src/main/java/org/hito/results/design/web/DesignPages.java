@@ -9,7 +9,7 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.platform.Ids;
 import org.hito.results.design.DesignEvaluation;
-import org.hito.results.design.DesignedPart;
+import org.hito.results.design.EvaluationDesignPart;
 import org.hito.results.design.EvaluationDesign;
 import org.hito.results.design.EvaluationDesigns;
 import org.hito.results.indicator.Indicator;
@@ -49,7 +49,7 @@ class DesignPages {
     }
 
     /** The design for the initiative or for the cluster, with the indicators that measure it. */
-    record Side(IndicatorSubject subject, DesignedPart part, List<Indicator> indicators) {
+    record Side(IndicatorSubject subject, EvaluationDesignPart part, List<Indicator> indicators) {
 
         static Side of(IndicatorSubject subject, EvaluationDesign design, List<Indicator> known) {
             return new Side(

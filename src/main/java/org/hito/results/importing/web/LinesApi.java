@@ -104,12 +104,12 @@ class LinesApi {
      * @param sheets of the workbook that were not read
      */
     @Schema(name = "LookedAt")
-    record LookedAt(String text, List<String> sheets, List<LineJson> lines, List<ImportWarning> warnings) {}
+    record LinesPreview(String text, List<String> sheets, List<LineJson> lines, List<ImportWarning> warnings) {}
 
     @PostMapping(path = "/file", consumes = MediaType.MULTIPART_FORM_DATA_VALUE)
     @NotACommand(NotACommand.Reason.UPLOAD)
     @Operation(summary = "Preview the measurements in a spreadsheet")
-    LookedAt file(
+    LinesPreview file(
             @PathVariable String id,
             @RequestParam MultipartFile file,
             @ParameterObject @ModelAttribute ImportOptions options,
@@ -130,9 +130,9 @@ class LinesApi {
     @PostMapping("/preview")
     @NotACommand(NotACommand.Reason.READ_ONLY)
     @Operation(summary = "Preview the measurements in pasted text")
-    LookedAt look(
+    LinesPreview look(
             @PathVariable String id,
-            @RequestBody RecordValidLines.SentText sent,
+            @RequestBody RecordValidLines.RecordValidLinesRequest sent,
             @ParameterObject @ModelAttribute ImportOptions options,
             @ParameterObject @ModelAttribute Choices choices,
             Locale locale) {
@@ -149,13 +149,13 @@ class LinesApi {
                 : rewritten(preview, locale);
     }
 
-    private LookedAt rewritten(MeasurementPreview preview, Locale locale) {
+    private LinesPreview rewritten(MeasurementPreview preview, Locale locale) {
         return json(preview, new MeasurementText(preview.mapping(), messages).aligned(preview.values()), locale);
     }
 
-    private LookedAt json(MeasurementPreview preview, MeasurementText.Numbered text, Locale locale) {
+    private LinesPreview json(MeasurementPreview preview, MeasurementText.Numbered text, Locale locale) {
         Sheet sheet = preview.mapping().sheet().sheet();
-        return new LookedAt(
+        return new LinesPreview(
                 text.text(),
                 sheet.left().stream()
                         .filter(it -> it.kind() == LeftOut.Kind.SHEET)

@@ -160,7 +160,7 @@ class LinesPages {
     String recordAll(@PathVariable String id, @ModelAttribute Confirmation sent, RedirectAttributes flash) {
         UUID initiative = Ids.ofInitiative(id);
         return confirm(initiative, sent, flash, (target, text) -> commands.run(
-                        RecordLines.class, target, new RecordLines.SentLines(text, null))
+                        RecordLines.class, target, new RecordLines.RecordLinesRequest(text, null))
                 .recorded());
     }
 
@@ -168,7 +168,7 @@ class LinesPages {
     String recordValid(@PathVariable String id, @ModelAttribute Confirmation sent, RedirectAttributes flash) {
         UUID initiative = Ids.ofInitiative(id);
         return confirm(initiative, sent, flash, (target, text) -> commands.run(
-                        RecordValidLines.class, target, new RecordValidLines.SentText(text, null))
+                        RecordValidLines.class, target, new RecordValidLines.RecordValidLinesRequest(text, null))
                 .recorded());
     }
 

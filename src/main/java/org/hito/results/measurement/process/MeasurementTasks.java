@@ -9,7 +9,7 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.indicator.Indicators;
 import org.hito.results.measurement.LateMeasurements;
-import org.hito.results.measurement.LateTable;
+import org.hito.results.measurement.LateMeasurementTable;
 import org.hito.workflow.task.TaskScope;
 import org.hito.workflow.task.TaskScopes;
 import org.hito.workflow.task.TaskSubjects;
@@ -20,10 +20,10 @@ import org.springframework.stereotype.Component;
 class MeasurementTasks implements TaskScopes, TaskSubjects {
 
     private final Indicators indicators;
-    private final LateTable late;
+    private final LateMeasurementTable late;
     private final CommunityCalendar calendar;
 
-    MeasurementTasks(Indicators indicators, LateTable late, CommunityCalendar calendar) {
+    MeasurementTasks(Indicators indicators, LateMeasurementTable late, CommunityCalendar calendar) {
         this.indicators = indicators;
         this.late = late;
         this.calendar = calendar;

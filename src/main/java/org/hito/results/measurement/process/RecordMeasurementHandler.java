@@ -48,7 +48,7 @@ class RecordMeasurementHandler implements FormHandler<RecordMeasurementForm> {
 
     @Override
     public Map<String, Object> submitted(TaskFacts task, RecordMeasurementForm form) {
-        record.asked(indicator(task).id(), form);
+        record.recordFromTask(indicator(task).id(), form);
         return Map.of();
     }
 

@@ -19,8 +19,8 @@ import org.hito.results.indicator.Indicator;
 import org.hito.results.indicator.Indicators;
 import org.hito.results.measurement.Measurement;
 import org.hito.results.measurement.Measurements;
-import org.hito.results.reading.ReadIndicator;
-import org.hito.results.reading.ReadIndicators;
+import org.hito.results.reading.RatedIndicator;
+import org.hito.results.reading.RateIndicators;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -32,7 +32,7 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class IndicatorApi implements ApiView<Indicator, IndicatorJson> {
 
-    private final ReadIndicators reading;
+    private final RateIndicators reading;
     private final Indicators indicators;
     private final Measurements measurements;
     private final BaselineChanges changes;
@@ -40,7 +40,7 @@ class IndicatorApi implements ApiView<Indicator, IndicatorJson> {
     private final Commands commands;
 
     IndicatorApi(
-            ReadIndicators reading,
+            RateIndicators reading,
             Indicators indicators,
             Measurements measurements,
             BaselineChanges changes,
@@ -75,7 +75,7 @@ class IndicatorApi implements ApiView<Indicator, IndicatorJson> {
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {
         int rows = PageLimit.of(limit);
-        List<ReadIndicator> all = reading.of(Ids.ofInitiative(id));
+        List<RatedIndicator> all = reading.of(Ids.ofInitiative(id));
         Map<UUID, PersonView> named =
                 people.all(all.stream().map(it -> it.indicator().responsible()).toList());
         return PageOf.of(all, after, rows, it -> it.indicator().id())
@@ -102,7 +102,7 @@ class IndicatorApi implements ApiView<Indicator, IndicatorJson> {
     }
 
     private Indicator seen(String id) {
-        return indicators.seen(Ids.of(id, Indicators.NOT_FOUND));
+        return indicators.visible(Ids.of(id, Indicators.NOT_FOUND));
     }
 
     @Override

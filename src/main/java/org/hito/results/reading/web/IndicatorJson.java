@@ -13,7 +13,7 @@ import org.hito.results.indicator.ResultArea;
 import org.hito.results.indicator.ResultLevel;
 import org.hito.results.indicator.Target;
 import org.hito.results.measurement.Measurement;
-import org.hito.results.reading.ReadIndicator;
+import org.hito.results.reading.RatedIndicator;
 import org.hito.results.reading.Reading;
 import org.jspecify.annotations.Nullable;
 
@@ -59,7 +59,7 @@ record IndicatorJson(
     }
 
     static IndicatorJson of(
-            ReadIndicator read, @Nullable String responsible, @Nullable UUID asked, @Nullable List<String> may) {
+            RatedIndicator read, @Nullable String responsible, @Nullable UUID asked, @Nullable List<String> may) {
         Indicator it = read.indicator();
         return new IndicatorJson(
                 it.id(),

@@ -25,9 +25,9 @@ import org.hito.results.change.IndicatorChanges;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.indicator.Indicators;
 import org.hito.results.reading.IndicatorChart;
-import org.hito.results.reading.ReadIndicator;
-import org.hito.results.reading.ReadIndicators;
-import org.hito.results.reading.ToldValue;
+import org.hito.results.reading.RatedIndicator;
+import org.hito.results.reading.RateIndicators;
+import org.hito.results.reading.IndicatorValueRow;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -39,7 +39,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 @RequestMapping("/indicators/{id}")
 class IndicatorPages {
 
-    private final ReadIndicators reading;
+    private final RateIndicators reading;
     private final Indicators indicators;
     private final BaselineChanges changes;
     private final RoundList rounds;
@@ -51,7 +51,7 @@ class IndicatorPages {
     private final IndicatorChanges corrections;
 
     IndicatorPages(
-            ReadIndicators reading,
+            RateIndicators reading,
             Indicators indicators,
             BaselineChanges changes,
             RoundList rounds,
@@ -76,7 +76,7 @@ class IndicatorPages {
     @GetMapping
     String indicator(@PathVariable String id, Model model) {
         Indicator indicator = seen(id);
-        ReadIndicator read = reading.read(indicator);
+        RatedIndicator read = reading.read(indicator);
         List<String> files = read.measurements().stream()
                 .flatMap(it -> it.evidence().stream())
                 .toList();
@@ -108,18 +108,18 @@ class IndicatorPages {
     }
 
     /** The export can be imported again, so it leaves the baselines out. */
-    private RecordList<ToldValue> values(ReadIndicator read) {
+    private RecordList<IndicatorValueRow> values(RatedIndicator read) {
         Indicator indicator = read.indicator();
-        RecordList<ToldValue> list = lists.of("measurements", read.values());
-        list.date("date", ToldValue::on)
+        RecordList<IndicatorValueRow> list = lists.of("measurements", read.values());
+        list.date("date", IndicatorValueRow::on)
                 .filter()
                 .note(it ->
-                        it.kind() == ToldValue.Kind.MEASURED ? null : ListExport.text("results.value." + it.kind()));
-        Column<ToldValue> value = list.number("value", ToldValue::value);
+                        it.kind() == IndicatorValueRow.Kind.MEASURED ? null : ListExport.text("results.value." + it.kind()));
+        Column<IndicatorValueRow> value = list.number("value", IndicatorValueRow::value);
         list.text("unit", it -> indicator.unit()).unsorted().below(value);
-        list.text("source", ToldValue::source).drawnBy("results/indicator :: source");
+        list.text("source", IndicatorValueRow::source).drawnBy("results/indicator :: source");
         list.text("indicator", it -> indicator.name()).exportOnly();
-        return list.records("measurement", indicator.initiative(), ToldValue::id)
+        return list.records("measurement", indicator.initiative(), IndicatorValueRow::id)
                 .exportedRows(it -> it.id() != null);
     }
 
@@ -129,6 +129,6 @@ class IndicatorPages {
     }
 
     private Indicator seen(String id) {
-        return indicators.seen(Ids.of(id, Indicators.NOT_FOUND));
+        return indicators.visible(Ids.of(id, Indicators.NOT_FOUND));
     }
 }

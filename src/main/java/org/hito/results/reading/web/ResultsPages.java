@@ -16,8 +16,8 @@ import org.hito.results.design.EvaluationDesigns;
 import org.hito.results.indicator.DefineIndicator;
 import org.hito.results.indicator.IndicatorSubject;
 import org.hito.results.reading.PlannedIndicators;
-import org.hito.results.reading.ReadIndicator;
-import org.hito.results.reading.ReadIndicators;
+import org.hito.results.reading.RatedIndicator;
+import org.hito.results.reading.RateIndicators;
 import org.hito.results.reading.Reading;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -30,7 +30,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 @RequestMapping("/initiatives/{id}/results")
 class ResultsPages {
 
-    private final ReadIndicators reading;
+    private final RateIndicators reading;
     private final PlannedIndicators planned;
     private final EvaluationDesigns designs;
     private final InitiativeAccess access;
@@ -38,7 +38,7 @@ class ResultsPages {
     private final Commands commands;
 
     ResultsPages(
-            ReadIndicators reading,
+            RateIndicators reading,
             PlannedIndicators planned,
             EvaluationDesigns designs,
             InitiativeAccess access,
@@ -53,7 +53,7 @@ class ResultsPages {
     }
 
     /** The indicators of either the initiative or the cluster, which are shown separately. */
-    record Part(IndicatorSubject subject, List<ReadIndicator> indicators) {
+    record Part(IndicatorSubject subject, List<RatedIndicator> indicators) {
 
         Part {
             indicators = indicators.stream()
@@ -65,7 +65,7 @@ class ResultsPages {
     @GetMapping
     String results(@PathVariable String id, Model model) {
         Initiative initiative = access.visible(Ids.ofInitiative(id));
-        List<ReadIndicator> all = reading.of(initiative.id());
+        List<RatedIndicator> all = reading.of(initiative.id());
         model.addAttribute("shown", frames.of(initiative));
         boolean recorded = commands.permits(DefineIndicator.class, initiative);
         model.addAttribute("recorded", recorded);
@@ -93,7 +93,7 @@ class ResultsPages {
     }
 
     /** Returns the indicators that the plan names but that are not defined yet. */
-    private List<String> undefined(UUID initiative, List<ReadIndicator> all) {
+    private List<String> undefined(UUID initiative, List<RatedIndicator> all) {
         Set<String> defined =
                 all.stream().map(it -> NameNormaliser.of(it.indicator().name())).collect(Collectors.toSet());
         return planned.of(initiative).stream()

@@ -9,18 +9,18 @@ import org.springframework.stereotype.Component;
 
 /** Formats an evaluation design as lines of text, for display before an evaluation. */
 @Component
-public class DesignWords {
+public class EvaluationDesignFormatter {
 
     private final MessageSource messages;
 
-    DesignWords(MessageSource messages) {
+    EvaluationDesignFormatter(MessageSource messages) {
         this.messages = messages;
     }
 
-    public String told(EvaluationDesign design) {
+    public String format(EvaluationDesign design) {
         List<String> lines = new ArrayList<>();
         for (IndicatorSubject subject : IndicatorSubject.values()) {
-            DesignedPart part = design.of(subject);
+            EvaluationDesignPart part = design.of(subject);
             lines.add(text("IndicatorSubject." + subject) + ": " + part.what());
             lines.add(line("criteria", part.criteria()));
             lines.add(line("baseline", part.baseline()));

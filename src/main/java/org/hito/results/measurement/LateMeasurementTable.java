@@ -8,11 +8,11 @@ import org.springframework.stereotype.Component;
 
 /** SQL access to the indicators that have an open task for an overdue measurement. */
 @Component
-public class LateTable {
+public class LateMeasurementTable {
 
     private final JdbcClient jdbc;
 
-    LateTable(JdbcClient jdbc) {
+    LateMeasurementTable(JdbcClient jdbc) {
         this.jdbc = jdbc;
     }
 

@@ -1,7 +1,7 @@
 package org.hito.results.comparison;
 
 /** How reliable a comparison of firms is. It never shows a cause, because participants select themselves. */
-public enum Reach {
+public enum ComparisonReliability {
     /** Both groups are large, and few values are missing. */
     FAIR,
     WEAK,
@@ -11,7 +11,7 @@ public enum Reach {
     private static final int MANY = 30;
 
     /** @param missing how many participating firms have no value */
-    static Reach of(FirmGroup tookPart, FirmGroup others, int missing) {
+    static ComparisonReliability of(FirmGroup tookPart, FirmGroup others, int missing) {
         if (!tookPart.told() || !others.told()) {
             return NONE;
         }

@@ -9,17 +9,17 @@ import org.springframework.stereotype.Component;
 
 /** Describes a comparison of firms and its reliability in localised sentences. */
 @Component
-public class ComparisonWords {
+public class FirmComparisonTexts {
 
     private final MessageSource messages;
 
-    ComparisonWords(MessageSource messages) {
+    FirmComparisonTexts(MessageSource messages) {
         this.messages = messages;
     }
 
     /** Returns the sentence that compares the two medians, without the indicator's name. */
     public String said(ComparedFirms it) {
-        return it.reach() == Reach.NONE
+        return it.reach() == ComparisonReliability.NONE
                 ? text("results.comparison.none")
                 : text(
                         "results.comparison.said",

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param endedOn the initiative's last day, or null if it has not ended
  * @param earlier the final status of each replaced series, oldest first
  */
-public record ReadIndicator(
+public record RatedIndicator(
         Indicator indicator,
         List<Measurement> measurements,
         @Nullable Measurement last,
@@ -36,8 +36,8 @@ public record ReadIndicator(
     }
 
     /** Returns the baselines and measurements in date order. */
-    public List<ToldValue> values() {
-        return ToldValue.of(indicator.series(), measurements);
+    public List<IndicatorValueRow> values() {
+        return IndicatorValueRow.of(indicator.series(), measurements);
     }
 
     /** Whether a measurement is overdue on that date. */

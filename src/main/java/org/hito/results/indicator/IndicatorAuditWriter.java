@@ -12,11 +12,11 @@ import org.springframework.stereotype.Component;
 
 /** Writes changes to indicators to their initiative's audit log. */
 @Component
-class IndicatorTrail {
+class IndicatorAuditWriter {
 
     private final AuditLog auditLog;
 
-    IndicatorTrail(AuditLog auditLog) {
+    IndicatorAuditWriter(AuditLog auditLog) {
         this.auditLog = auditLog;
     }
 
@@ -31,21 +31,21 @@ class IndicatorTrail {
                 .with("valuesFrom", it.source())
                 .with("definedAt", it.definedAt().toString())
                 .with("responsible", it.responsible().toString())
-                .with("targets", said(it.running().targets()))
-                .with("allTargets", said(it.running().targets())));
+                .with("targets", auditData(it.running().targets()))
+                .with("allTargets", auditData(it.running().targets())));
     }
 
     /** @param targets the added targets */
-    void aimed(Indicator it, List<Target> targets) {
-        List<Map<String, Object>> all = new ArrayList<>(said(it.running().targets()));
-        all.addAll(said(targets));
+    void targetsAdded(Indicator it, List<Target> targets) {
+        List<Map<String, Object>> all = new ArrayList<>(auditData(it.running().targets()));
+        all.addAll(auditData(targets));
         auditLog.record(entry("results.targets-added", it)
-                .with("targets", said(targets))
+                .with("targets", auditData(targets))
                 .with("allTargets", all)
                 .with("count", targets.size()));
     }
 
-    private static List<Map<String, Object>> said(List<Target> targets) {
+    private static List<Map<String, Object>> auditData(List<Target> targets) {
         return targets.stream()
                 .map(it -> Map.<String, Object>of(
                         "value", it.value(), "by", it.by().toString()))

@@ -7,9 +7,9 @@ import org.hito.form.FieldError;
 import org.hito.workflow.task.Answers;
 
 /** Validates that targets are dated after a reference date, such as the baseline's. */
-public final class TargetDays {
+public final class TargetDateValidator {
 
-    private TargetDays() {}
+    private TargetDateValidator() {}
 
     /** Returns an error for each row of the field {@code targets} that is not dated after the given day. */
     public static List<FieldError> after(LocalDate day, Answers answers) {

@@ -26,7 +26,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Applies the council's decision on the correction or the annulment of an indicator. */
 @Component
-class IndicatorDecided implements Recallable {
+class IndicatorDecisionListener implements Recallable {
 
     private static final List<String> TEAM = List.of("director", "professional");
 
@@ -39,7 +39,7 @@ class IndicatorDecided implements Recallable {
     private final AuditLog auditLog;
     private final JsonMapper json;
 
-    IndicatorDecided(
+    IndicatorDecisionListener(
             IndicatorChanges changes,
             Indicators indicators,
             RowCorrections indicatorCorrectionRegister,

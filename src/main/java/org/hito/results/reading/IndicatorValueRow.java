@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id the measurement's id; null for a baseline
  */
-public record ToldValue(
+public record IndicatorValueRow(
         @Nullable UUID id, Kind kind, LocalDate on, BigDecimal value, String source, List<String> evidence) {
 
     /** EARLIER is a measurement of the previous series that is dated after the next baseline took effect. */
@@ -28,18 +28,18 @@ public record ToldValue(
     }
 
     /** Returns the rows of all series in date order. */
-    static List<ToldValue> of(List<Series> all, List<Measurement> measurements) {
-        List<ToldValue> told = new ArrayList<>();
+    static List<IndicatorValueRow> of(List<Series> all, List<Measurement> measurements) {
+        List<IndicatorValueRow> told = new ArrayList<>();
         for (Series series : all) {
             LocalDate end = IndicatorChart.end(all, series);
             Baseline baseline = series.baseline();
             if (baseline != null) {
                 Kind kind = series.number() == 1 ? Kind.BASELINE : Kind.ANOTHER_BASELINE;
-                told.add(new ToldValue(null, kind, baseline.on(), baseline.value(), baseline.source(), List.of()));
+                told.add(new IndicatorValueRow(null, kind, baseline.on(), baseline.value(), baseline.source(), List.of()));
             }
             measurements.stream()
                     .filter(it -> it.series() == series.number())
-                    .map(it -> new ToldValue(
+                    .map(it -> new IndicatorValueRow(
                             it.id(),
                             it.on().isAfter(end) ? Kind.EARLIER : Kind.MEASURED,
                             it.on(),
@@ -48,7 +48,7 @@ public record ToldValue(
                             it.evidence()))
                     .forEach(told::add);
         }
-        told.sort(Comparator.comparing(ToldValue::on));
+        told.sort(Comparator.comparing(IndicatorValueRow::on));
         return told;
     }
 }

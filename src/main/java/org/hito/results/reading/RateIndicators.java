@@ -30,7 +30,7 @@ import org.springframework.stereotype.Component;
 
 /** Loads indicators and rates their measurements against their targets with the region's decision table. */
 @Component
-public class ReadIndicators {
+public class RateIndicators {
 
     static final String DECISION = "indicator-reading";
 
@@ -40,7 +40,7 @@ public class ReadIndicators {
     private final InitiativeEndDates initiativeEndDates;
     private final CommunityCalendar calendar;
 
-    ReadIndicators(
+    RateIndicators(
             Indicators indicators,
             Measurements measurements,
             Decisions decisions,
@@ -57,7 +57,7 @@ public class ReadIndicators {
      * Rates all indicators of an initiative that the current user may see: initiative indicators before cluster indicators,
      * each by name.
      */
-    public List<ReadIndicator> of(UUID initiative) {
+    public List<RatedIndicator> of(UUID initiative) {
         List<Indicator> all = indicators.of(initiative);
         if (all.isEmpty()) {
             return List.of();
@@ -74,14 +74,14 @@ public class ReadIndicators {
      * Today's readings for several open initiatives, by initiative. Each reading holds only the latest measurement. The caller
      * checks who may read them.
      */
-    public Map<UUID, List<ReadIndicator>> latest(Collection<UUID> initiatives) {
+    public Map<UUID, List<RatedIndicator>> latest(Collection<UUID> initiatives) {
         return RequestCache.read(
                 new Latest(Set.copyOf(initiatives)), () -> readLatest(indicators.ofAll(initiatives), Map.of())
                         .collect(groupingBy(it -> it.indicator().initiative())));
     }
 
     /** The readings of several open initiatives on a day, with all measurements up to it. The caller checks who may read them. */
-    public Map<UUID, List<ReadIndicator>> until(Collection<UUID> initiatives, LocalDate day) {
+    public Map<UUID, List<RatedIndicator>> until(Collection<UUID> initiatives, LocalDate day) {
         List<Indicator> all = indicators.ofAll(initiatives);
         if (all.isEmpty()) {
             return Map.of();
@@ -101,7 +101,7 @@ public class ReadIndicators {
     private record CurrentTable() {}
 
     /** The readings of these indicators, each with only its latest measurement. The caller checks who may read them. */
-    Map<UUID, ReadIndicator> latestById(Collection<UUID> ids) {
+    Map<UUID, RatedIndicator> latestById(Collection<UUID> ids) {
         List<Indicator> all = indicators.withIds(ids);
         Map<UUID, LocalDate> ended =
                 initiativeEndDates.ofClosed(all.stream().map(Indicator::initiative).collect(Collectors.toSet()));
@@ -111,7 +111,7 @@ public class ReadIndicators {
 
     private record Latest(Set<UUID> initiatives) {}
 
-    private Stream<ReadIndicator> readLatest(List<Indicator> all, Map<UUID, LocalDate> ended) {
+    private Stream<RatedIndicator> readLatest(List<Indicator> all, Map<UUID, LocalDate> ended) {
         if (all.isEmpty()) {
             return Stream.empty();
         }
@@ -123,7 +123,7 @@ public class ReadIndicators {
                         read(it, Stream.ofNullable(latest.get(it.id())).toList(), table, ended.get(it.initiative())));
     }
 
-    public ReadIndicator read(Indicator indicator) {
+    public RatedIndicator read(Indicator indicator) {
         return read(
                 indicator,
                 measurements.of(indicator.id()),
@@ -132,7 +132,7 @@ public class ReadIndicators {
     }
 
     /** @param ended the date as of which it is rated, or null for today */
-    private ReadIndicator read(
+    private RatedIndicator read(
             Indicator indicator, List<Measurement> measured, Decisions.Table table, @Nullable LocalDate ended) {
         Measurement newest = measured.isEmpty() ? null : measured.get(measured.size() - 1);
         Measurement last = newest != null
@@ -140,18 +140,18 @@ public class ReadIndicators {
                         && !indicator.precedesBaseline(newest.on())
                 ? newest
                 : null;
-        Basis basis = Basis.of(indicator, last);
+        DataAvailability dataAvailability = DataAvailability.of(indicator, last);
         int missed = last == null ? 0 : missed(indicator, last.on(), ended == null ? calendar.today() : ended);
         int lag = 0;
         BigDecimal expected = null;
         Baseline baseline = indicator.baseline();
-        if (basis == Basis.COMPARABLE && last != null && baseline != null) {
-            Course course = new Course(baseline, indicator.running(), indicator.direction());
-            expected = course.expected(last.on());
-            lag = course.lag(last.on(), last.value());
+        if (dataAvailability == DataAvailability.COMPARABLE && last != null && baseline != null) {
+            TargetPath targetPath = new TargetPath(baseline, indicator.running(), indicator.direction());
+            expected = targetPath.expected(last.on());
+            lag = targetPath.lag(last.on(), last.value());
         }
-        Decisions.Row row = judged(table, basis, missed, lag);
-        return new ReadIndicator(
+        Decisions.Row row = judged(table, dataAvailability, missed, lag);
+        return new RatedIndicator(
                 indicator,
                 measured,
                 last,
@@ -182,19 +182,19 @@ public class ReadIndicators {
                     && last != null
                     && !series.targets().isEmpty()) {
                 LocalDate replacedOn = calendar.dayOf(replacedAt);
-                Course course = new Course(baseline, series, indicator.direction());
+                TargetPath targetPath = new TargetPath(baseline, series, indicator.direction());
                 int missed = missed(indicator, last.on(), replacedOn);
-                Decisions.Row row = judged(table, Basis.COMPARABLE, missed, course.lag(last.on(), last.value()));
+                Decisions.Row row = judged(table, DataAvailability.COMPARABLE, missed, targetPath.lag(last.on(), last.value()));
                 earlier.add(new EndedSeries(
-                        last, course.expected(last.on()), Reading.valueOf(row.text("reading")), replacedOn));
+                        last, targetPath.expected(last.on()), Reading.valueOf(row.text("reading")), replacedOn));
             }
         }
         return earlier;
     }
 
-    private static Decisions.Row judged(Decisions.Table table, Basis basis, int missed, int lag) {
+    private static Decisions.Row judged(Decisions.Table table, DataAvailability dataAvailability, int missed, int lag) {
         Map<String, Object> inputs = new LinkedHashMap<>();
-        inputs.put("basis", basis.name());
+        inputs.put("basis", dataAvailability.name());
         inputs.put("missed", missed);
         inputs.put("lag", lag);
         return table.evaluate(inputs).rows().get(0);

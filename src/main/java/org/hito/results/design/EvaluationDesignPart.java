@@ -13,5 +13,5 @@ import org.jspecify.annotations.Nullable;
  * @param unintended possible side effects that are examined too
  */
 @Schema(name = "DesignedPart")
-public record DesignedPart(
+public record EvaluationDesignPart(
         String what, String criteria, String baseline, ResultLevel level, @Nullable String unintended) {}

@@ -16,7 +16,7 @@ import org.hito.spreadsheet.value.DateColumn;
 import org.hito.spreadsheet.value.PeriodParts;
 
 /** Finds the columns that would date the values differently than the proposed ones do. */
-final class RivalDates {
+final class AlternativeDateColumns {
 
     private static final int SAMPLE = 2_000;
     private static final int MAX_COLUMNS = 5;
@@ -24,7 +24,7 @@ final class RivalDates {
     private final Sheet sheet;
     private final List<Sheet.Line> lines;
 
-    RivalDates(Sheet sheet) {
+    AlternativeDateColumns(Sheet sheet) {
         this.sheet = sheet;
         this.lines = sheet.lines().subList(0, Math.min(SAMPLE, sheet.lines().size()));
     }

@@ -23,7 +23,7 @@ import org.springframework.transaction.annotation.Transactional;
 
 /** Applies the council's decision on a proposed baseline change. */
 @Component
-class BaselineDecided implements Recallable {
+class BaselineDecisionListener implements Recallable {
 
     private static final List<String> TEAM = List.of("director", "professional");
 
@@ -33,7 +33,7 @@ class BaselineDecided implements Recallable {
     private final Notices notices;
     private final AuditLog auditLog;
 
-    BaselineDecided(
+    BaselineDecisionListener(
             BaselineChanges changes, Indicators indicators, SupersededDecisions supersededDecisions, Notices notices, AuditLog auditLog) {
         this.changes = changes;
         this.indicators = indicators;
@@ -46,15 +46,15 @@ class BaselineDecided implements Recallable {
     @Transactional(propagation = Propagation.MANDATORY)
     public void on(RoundClosed event) {
         if (event.kind() == ItemKind.STRATEGIC) {
-            asked(event.item()).ifPresent(it -> decide(it, event.outcome()));
+            proposalOf(event.item()).ifPresent(it -> decide(it, event.outcome()));
         }
     }
 
     /** Finds the proposal of this matter or of one that it supersedes, because the council's latest decision counts. */
-    private Optional<BaselineChange> asked(UUID item) {
+    private Optional<BaselineChange> proposalOf(UUID item) {
         return changes.ofItem(item).or(() -> Optional.ofNullable(
                         supersededDecisions.of(List.of(item)).earlier().get(item))
-                .flatMap(it -> asked(it.item())));
+                .flatMap(it -> proposalOf(it.item())));
     }
 
     /** An adopted baseline is not undone by a later decision. Changing it takes a new proposal. */
@@ -68,7 +68,7 @@ class BaselineDecided implements Recallable {
         }
         changes.decide(it.id(), status);
         if (adopted) {
-            indicators.begin(indicator, it.baseline(), it.targets());
+            indicators.startSeries(indicator, it.baseline(), it.targets());
         }
         String event = adopted ? "results.baseline-change-adopted" : "results.baseline-change-refused";
         AuditEntry entry = AuditEntry.of(AuditStream.initiative(indicator.initiative()), event)
@@ -77,7 +77,7 @@ class BaselineDecided implements Recallable {
                 .with("baseline", it.baseline().value())
                 .with("day", it.baseline().on().toString())
                 .with("source", it.baseline().source());
-        auditLog.record(adopted ? entry.with("allTargets", it.toldTargets()) : entry);
+        auditLog.record(adopted ? entry.with("allTargets", it.auditTargets()) : entry);
         notices.put(
                 TEAM.stream()
                         .map(role -> Notices.key(role, indicator.initiative()))

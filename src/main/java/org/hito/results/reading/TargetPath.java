@@ -12,7 +12,7 @@ import org.hito.results.indicator.Direction;
 import org.hito.results.indicator.Series;
 
 /** Calculates an indicator's expected value on any date, by linear interpolation between its baseline and targets. */
-final class Course {
+final class TargetPath {
 
     private static final int HUNDRED = 100;
 
@@ -20,7 +20,7 @@ final class Course {
     private final Direction direction;
     private final NavigableMap<LocalDate, BigDecimal> points = new TreeMap<>();
 
-    Course(Baseline baseline, Series series, Direction direction) {
+    TargetPath(Baseline baseline, Series series, Direction direction) {
         this.baseline = baseline;
         this.direction = direction;
         points.put(baseline.on(), baseline.value());

@@ -5,13 +5,13 @@ import org.hito.results.measurement.Measurement;
 import org.jspecify.annotations.Nullable;
 
 /** Whether an indicator has the data needed to rate it, or else the first thing that is missing. */
-enum Basis {
+enum DataAvailability {
     NO_BASELINE,
     NO_TARGET,
     NOT_MEASURED,
     COMPARABLE;
 
-    static Basis of(Indicator indicator, @Nullable Measurement last) {
+    static DataAvailability of(Indicator indicator, @Nullable Measurement last) {
         if (indicator.baseline() == null) {
             return NO_BASELINE;
         }

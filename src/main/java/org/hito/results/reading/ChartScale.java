@@ -6,20 +6,20 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The y axis of a chart: round limits that enclose all values, a few steps apart. */
-record Scale(BigDecimal low, BigDecimal high, BigDecimal step) {
+record ChartScale(BigDecimal low, BigDecimal high, BigDecimal step) {
 
     private static final BigDecimal STEPS = BigDecimal.valueOf(4);
     private static final List<BigDecimal> ROUND =
             List.of(BigDecimal.ONE, BigDecimal.valueOf(2), BigDecimal.valueOf(5), BigDecimal.TEN);
 
-    static Scale of(List<BigDecimal> values) {
+    static ChartScale of(List<BigDecimal> values) {
         BigDecimal least = values.stream().reduce(BigDecimal::min).orElse(BigDecimal.ZERO);
         BigDecimal most = values.stream().reduce(BigDecimal::max).orElse(BigDecimal.ONE);
         BigDecimal range = most.compareTo(least) == 0 ? most.abs().max(BigDecimal.ONE) : most.subtract(least);
         BigDecimal step = rounded(range.divide(STEPS, 6, RoundingMode.UP));
         BigDecimal low = least.divide(step, 0, RoundingMode.FLOOR).multiply(step);
         BigDecimal high = most.divide(step, 0, RoundingMode.CEILING).multiply(step);
-        return new Scale(low, high.compareTo(low) == 0 ? high.add(step) : high, step);
+        return new ChartScale(low, high.compareTo(low) == 0 ? high.add(step) : high, step);
     }
 
     private static BigDecimal rounded(BigDecimal step) {

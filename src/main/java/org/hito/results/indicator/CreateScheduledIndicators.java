@@ -24,7 +24,7 @@ import org.springframework.transaction.support.TransactionTemplate;
  * initiatives that began operating before Hito had indicators.
  */
 @Component
-class AdoptScheduled {
+class CreateScheduledIndicators {
 
     private static final String FORM = "schedule-activities";
 
@@ -32,18 +32,18 @@ class AdoptScheduled {
     private final Initiatives initiatives;
     private final Responsible responsible;
     private final IndicatorTable table;
-    private final IndicatorTrail trail;
+    private final IndicatorAuditWriter auditLog;
     private final CurrentUser currentUser;
     private final TransactionTemplate transaction;
     private final Clock clock;
     private final Annulments annulments;
 
-    AdoptScheduled(
+    CreateScheduledIndicators(
             FormEntries entries,
             Initiatives initiatives,
             Responsible responsible,
             IndicatorTable table,
-            IndicatorTrail trail,
+            IndicatorAuditWriter auditLog,
             CurrentUser currentUser,
             TransactionTemplate transaction,
             Clock clock,
@@ -52,7 +52,7 @@ class AdoptScheduled {
         this.initiatives = initiatives;
         this.responsible = responsible;
         this.table = table;
-        this.trail = trail;
+        this.auditLog = auditLog;
         this.currentUser = currentUser;
         this.transaction = transaction;
         this.clock = clock;
@@ -106,6 +106,6 @@ class AdoptScheduled {
                 clock.instant(),
                 List.of(new Series(1, it.baseline(), it.targets())));
         table.add(made);
-        trail.defined(made);
+        auditLog.defined(made);
     }
 }
