@@ -29,7 +29,7 @@ import org.hito.spreadsheet.mapping.ProblemGroup;
 import org.hito.spreadsheet.mapping.Remark;
 import org.hito.spreadsheet.mapping.RowRanges;
 import org.hito.spreadsheet.mapping.Vocabulary;
-import org.hito.spreadsheet.table.LeftOut;
+import org.hito.spreadsheet.table.IgnoredPart;
 import org.hito.spreadsheet.upload.Upload;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
@@ -83,7 +83,7 @@ class ListCheck {
                 wrong,
                 all.stream().filter(known).toList(),
                 sheet.sheet().left().stream()
-                        .filter(it -> it.kind() == LeftOut.Kind.TOTAL)
+                        .filter(it -> it.kind() == IgnoredPart.Kind.TOTAL)
                         .map(it -> new SkippedTotalRow(it.line(), it.words()))
                         .toList(),
                 ProblemGroup.of(wrong.stream().flatMap(ListCheck::occurrences)),

@@ -17,7 +17,7 @@ import org.hito.spreadsheet.mapping.ProblemGroup;
 import org.hito.spreadsheet.mapping.Remark;
 import org.hito.spreadsheet.mapping.RowRanges;
 import org.hito.spreadsheet.mapping.Vocabulary;
-import org.hito.spreadsheet.table.LeftOut;
+import org.hito.spreadsheet.table.IgnoredPart;
 import org.hito.spreadsheet.table.Sheet;
 import org.springframework.context.MessageSource;
 import tools.jackson.databind.node.ObjectNode;
@@ -25,7 +25,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Collects the errors and warnings of one workbook. */
 final class WorkbookReport implements PastFindings {
 
-    private static final Set<LeftOut.Kind> SKIPPED_ROWS = Set.of(LeftOut.Kind.TOTAL, LeftOut.Kind.FOOTNOTE);
+    private static final Set<IgnoredPart.Kind> SKIPPED_ROWS = Set.of(IgnoredPart.Kind.TOTAL, IgnoredPart.Kind.FOOTNOTE);
 
     private record Subject(String code, String sheet, String heading) {}
 

@@ -11,7 +11,7 @@ import org.hito.organisation.register.ActorKind;
 import org.hito.spreadsheet.mapping.MappingSummary;
 import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.mapping.Remark;
-import org.hito.spreadsheet.table.LeftOut;
+import org.hito.spreadsheet.table.IgnoredPart;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,7 +43,7 @@ public record OrganisationImport(
         List<TakenColumn> columns,
         List<String> unused,
         @Nullable ActorKind kind,
-        List<LeftOut> left,
+        List<IgnoredPart> left,
         @Nullable MappingSummary summary,
         int lines,
         int good,

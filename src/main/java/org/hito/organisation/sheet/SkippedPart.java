@@ -2,7 +2,7 @@ package org.hito.organisation.sheet;
 
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.Optional;
-import org.hito.spreadsheet.table.LeftOut;
+import org.hito.spreadsheet.table.IgnoredPart;
 
 /**
  * A row or sheet that was not read, as the REST API lists it.
@@ -20,7 +20,7 @@ public record SkippedPart(Kind kind, int line, String words, String reason) {
     }
 
     /** Empty for a part that was read, such as a hidden row. */
-    public static Optional<SkippedPart> of(LeftOut part) {
+    public static Optional<SkippedPart> of(IgnoredPart part) {
         Optional<Kind> kind =
                 switch (part.kind()) {
                     case TITLE, REPEATED_HEADING -> Optional.of(Kind.TITLE);

@@ -22,7 +22,7 @@ import org.hito.spreadsheet.mapping.ImportTarget;
 import org.hito.spreadsheet.mapping.MappedSheet;
 import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.mapping.Question;
-import org.hito.spreadsheet.table.LeftOut;
+import org.hito.spreadsheet.table.IgnoredPart;
 import org.hito.spreadsheet.table.Sheet;
 import org.hito.spreadsheet.table.Workbook;
 import org.hito.spreadsheet.value.DateColumn;
@@ -95,9 +95,9 @@ public final class MeasurementSchema implements ImportSchema {
 
     /** Restores the rows that the reader took for totals, but that name an indicator such as "Total de empresas". */
     private Sheet withIndicatorTotals(Sheet sheet, Workbook workbook) {
-        Predicate<LeftOut> measured = it -> it.kind() == LeftOut.Kind.TOTAL && indicators.knows(it.words());
+        Predicate<IgnoredPart> measured = it -> it.kind() == IgnoredPart.Kind.TOTAL && indicators.knows(it.words());
         Set<Integer> rows =
-                sheet.left().stream().filter(measured).map(LeftOut::line).collect(Collectors.toSet());
+                sheet.left().stream().filter(measured).map(IgnoredPart::line).collect(Collectors.toSet());
         Stream<Sheet.Line> restored = workbook.grids().stream()
                 .filter(it -> it.name().equals(sheet.name()))
                 .flatMap(it -> it.rows().stream())

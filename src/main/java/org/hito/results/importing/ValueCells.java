@@ -26,7 +26,7 @@ import org.hito.platform.TooLarge;
 import org.hito.spreadsheet.mapping.ImportField;
 import org.hito.spreadsheet.mapping.MappedSheet;
 import org.hito.spreadsheet.table.Cell;
-import org.hito.spreadsheet.table.LeftOut;
+import org.hito.spreadsheet.table.IgnoredPart;
 import org.hito.spreadsheet.table.Sheet;
 import org.hito.spreadsheet.value.NoValue;
 import org.hito.spreadsheet.value.PeriodParts;
@@ -166,7 +166,7 @@ final class ValueCells {
     /** The unit that a heading mentions, or else the scale that a title mentions. */
     private String unit(String heading) {
         Stream<Matcher> titles = mapped.sheet().left().stream()
-                .filter(it -> it.kind() == LeftOut.Kind.TITLE)
+                .filter(it -> it.kind() == IgnoredPart.Kind.TITLE)
                 .map(it -> SCALE.matcher(it.words()));
         return Stream.concat(Stream.of(SCALE.matcher(heading), UNIT_NAME.matcher(heading)), titles)
                 .filter(Matcher::find)

@@ -18,7 +18,7 @@ import org.apache.poi.ss.util.CellRangeAddress;
 import org.hito.platform.TooLarge;
 import org.hito.spreadsheet.table.Cell;
 import org.hito.spreadsheet.table.Grid;
-import org.hito.spreadsheet.table.LeftOut;
+import org.hito.spreadsheet.table.IgnoredPart;
 import org.hito.spreadsheet.table.Sheet;
 
 /** Collects the cells of one sheet from any format. Rows and columns are counted from 0. */
@@ -37,9 +37,9 @@ final class GridBuilder implements CellSink {
     private final Map<Integer, Sheet.Line> rows = new TreeMap<>();
     private final Queue<Range> ranges = new PriorityQueue<>(Comparator.comparingInt(Range::row));
     private final BitSet hiddenColumns = new BitSet();
-    private final Map<LeftOut.Kind, Set<Integer>> remarks = new EnumMap<>(LeftOut.Kind.class);
+    private final Map<IgnoredPart.Kind, Set<Integer>> remarks = new EnumMap<>(IgnoredPart.Kind.class);
     private final List<Cell> openCells = new ArrayList<>();
-    private final List<LeftOut> aboutSheet = new ArrayList<>();
+    private final List<IgnoredPart> aboutSheet = new ArrayList<>();
     private int openRow = -1;
 
     GridBuilder(WorkbookBuilder book, String name, boolean hidden) {
@@ -59,7 +59,7 @@ final class GridBuilder implements CellSink {
         book.checkLength(text.length(), WorkbookBuilder.LONGEST_TEXT);
         String repaired = CellCleaner.repairAccents(text);
         if (!repaired.equals(text)) {
-            remark(LeftOut.Kind.REPAIRED, row);
+            remark(IgnoredPart.Kind.REPAIRED, row);
         }
         put(row, column, Cell.of(CellCleaner.clean(repaired)));
     }
@@ -67,8 +67,8 @@ final class GridBuilder implements CellSink {
     @Override
     public void number(int row, int column, String number, CellFormat format, boolean from1904) {
         book.checkLength(number.length(), CellFormat.LONGEST_NUMBER);
-        if (format.scaled() && !remarks.containsKey(LeftOut.Kind.SCALED)) {
-            remark(LeftOut.Kind.SCALED, row);
+        if (format.scaled() && !remarks.containsKey(IgnoredPart.Kind.SCALED)) {
+            remark(IgnoredPart.Kind.SCALED, row);
         }
         put(row, column, format.cell(new BigDecimal(number), from1904));
     }
@@ -76,7 +76,7 @@ final class GridBuilder implements CellSink {
     /** A formula without a saved result becomes an error, so that it is not mistaken for an empty cell. */
     @Override
     public void uncalculated(int row, int column) {
-        remark(LeftOut.Kind.UNCALCULATED, row);
+        remark(IgnoredPart.Kind.UNCALCULATED, row);
         put(row, column, Cell.of("#N/A"));
     }
 
@@ -113,7 +113,7 @@ final class GridBuilder implements CellSink {
 
     @Override
     public void hideRow(int row) {
-        remark(LeftOut.Kind.HIDDEN_ROW, row);
+        remark(IgnoredPart.Kind.HIDDEN_ROW, row);
     }
 
     @Override
@@ -122,17 +122,17 @@ final class GridBuilder implements CellSink {
     }
 
     void rareEncoding(String example) {
-        aboutSheet.add(new LeftOut(LeftOut.Kind.RARE_ENCODING, 0, example));
+        aboutSheet.add(new IgnoredPart(IgnoredPart.Kind.RARE_ENCODING, 0, example));
     }
 
     Grid build() {
         closeRow();
         int width = rows.values().stream().mapToInt(Sheet.Line::width).max().orElse(0);
         fillMergedRanges(width);
-        List<LeftOut> named = new ArrayList<>(aboutSheet);
+        List<IgnoredPart> named = new ArrayList<>(aboutSheet);
         remarks.forEach((kind, numbers) -> numbers.stream()
                 .flatMap(it -> Stream.ofNullable(rows.get(it)))
-                .forEach(it -> named.add(LeftOut.line(kind, it))));
+                .forEach(it -> named.add(IgnoredPart.line(kind, it))));
         return new Grid(
                 name,
                 hidden,
@@ -141,7 +141,7 @@ final class GridBuilder implements CellSink {
                 named);
     }
 
-    private void remark(LeftOut.Kind kind, int row) {
+    private void remark(IgnoredPart.Kind kind, int row) {
         if (remarks.computeIfAbsent(kind, it -> new TreeSet<>()).add(row)) {
             book.countObject();
         }

@@ -15,7 +15,7 @@ import org.hito.form.typed.DateOrder;
 import org.hito.form.typed.DecimalSign;
 import org.hito.form.typed.PeriodKind;
 import org.hito.spreadsheet.table.Cell;
-import org.hito.spreadsheet.table.LeftOut;
+import org.hito.spreadsheet.table.IgnoredPart;
 import org.hito.spreadsheet.table.NamedCurrency;
 import org.hito.spreadsheet.table.Sheet;
 import org.hito.spreadsheet.value.Convention;
@@ -145,8 +145,8 @@ public final class MappedSheet {
             return Optional.empty();
         }
         Stream<String> notes = sheet.left().stream()
-                .filter(it -> it.kind() == LeftOut.Kind.TITLE || it.kind() == LeftOut.Kind.FOOTNOTE)
-                .map(LeftOut::words);
+                .filter(it -> it.kind() == IgnoredPart.Kind.TITLE || it.kind() == IgnoredPart.Kind.FOOTNOTE)
+                .map(IgnoredPart::words);
         return Stream.concat(Stream.of(heading(field)), notes)
                 .flatMap(it -> StatedScale.in(it).stream())
                 .findFirst();
@@ -191,8 +191,8 @@ public final class MappedSheet {
                 Stream.concat(
                                 sheet.header().stream(),
                                 sheet.left().stream()
-                                        .filter(it -> it.kind() == LeftOut.Kind.TITLE)
-                                        .map(LeftOut::words))
+                                        .filter(it -> it.kind() == IgnoredPart.Kind.TITLE)
+                                        .map(IgnoredPart::words))
                         .toList(),
                 cells,
                 answer(Answers.DATE_ORDER, columns, DateOrder.class),

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.hito.platform.BadInput;
 import org.hito.platform.TooLarge;
 import org.hito.spreadsheet.table.Block;
-import org.hito.spreadsheet.table.LeftOut;
+import org.hito.spreadsheet.table.IgnoredPart;
 import org.hito.spreadsheet.table.Sheet;
 import org.hito.spreadsheet.table.Workbook;
 import org.jspecify.annotations.Nullable;
@@ -197,7 +197,7 @@ public final class Mapping {
             remarks.addAll(Remark.ofLeftOut(Stream.concat(
                             choices.stream()
                                     .filter(it -> it.target().isEmpty())
-                                    .map(it -> new LeftOut(LeftOut.Kind.SHEET, 0, it.name())),
+                                    .map(it -> new IgnoredPart(IgnoredPart.Kind.SHEET, 0, it.name())),
                             workbooks.stream().flatMap(it -> it.hiddenSheets().stream()))
                     .toList()));
         }

@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.spreadsheet.table.LeftOut;
+import org.hito.spreadsheet.table.IgnoredPart;
 import org.hito.spreadsheet.table.Sheet;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
@@ -26,9 +26,9 @@ public record Remark(
     }
 
     /** Lists what the reader left out or repaired. Many rows of one kind become one remark. */
-    public static List<Remark> ofLeftOut(List<LeftOut> parts) {
+    public static List<Remark> ofLeftOut(List<IgnoredPart> parts) {
         return parts.stream()
-                .collect(Collectors.groupingBy(LeftOut::kind, LinkedHashMap::new, Collectors.toList()))
+                .collect(Collectors.groupingBy(IgnoredPart::kind, LinkedHashMap::new, Collectors.toList()))
                 .values()
                 .stream()
                 .flatMap(same -> same.size() <= MAX_SINGLE_ROWS || same.get(0).line() == 0
@@ -37,10 +37,10 @@ public record Remark(
                 .toList();
     }
 
-    private static Remark ofOneKind(List<LeftOut> parts) {
-        LeftOut first = parts.get(0);
+    private static Remark ofOneKind(List<IgnoredPart> parts) {
+        IgnoredPart first = parts.get(0);
         List<Integer> rows =
-                parts.stream().map(LeftOut::line).filter(it -> it > 0).toList();
+                parts.stream().map(IgnoredPart::line).filter(it -> it > 0).toList();
         Message text = Message.of(first.messageKey(), first.words(), first.line());
         if (rows.size() > 1) {
             text = Message.of(

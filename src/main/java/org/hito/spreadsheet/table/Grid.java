@@ -10,4 +10,4 @@ import java.util.List;
  * @param remarks hidden rows and repairs
  */
 public record Grid(
-        String name, boolean hidden, List<Sheet.Line> rows, List<Integer> hiddenColumns, List<LeftOut> remarks) {}
+        String name, boolean hidden, List<Sheet.Line> rows, List<Integer> hiddenColumns, List<IgnoredPart> remarks) {}

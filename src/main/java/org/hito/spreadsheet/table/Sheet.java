@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param headingRows from the top, with each group heading filled in across its columns
  * @param lines the data rows that are not empty
  */
-public record Sheet(String name, List<String> header, List<Line> headingRows, List<Line> lines, List<LeftOut> left) {
+public record Sheet(String name, List<String> header, List<Line> headingRows, List<Line> lines, List<IgnoredPart> left) {
 
     public static final int MAX_LINES = 50_000;
     public static final int MAX_COLUMNS = 2_500;
@@ -220,7 +220,7 @@ public record Sheet(String name, List<String> header, List<Line> headingRows, Li
 
     /** Whether reading stopped at a table with other headings. */
     public boolean stopsAtOtherTable() {
-        return left.stream().anyMatch(it -> it.kind() == LeftOut.Kind.OTHER_TABLE);
+        return left.stream().anyMatch(it -> it.kind() == IgnoredPart.Kind.OTHER_TABLE);
     }
 
     public void mustHaveLines() {
@@ -237,8 +237,8 @@ public record Sheet(String name, List<String> header, List<Line> headingRows, Li
                 : this;
     }
 
-    Sheet with(List<LeftOut> more) {
-        List<LeftOut> all = new ArrayList<>(left);
+    Sheet with(List<IgnoredPart> more) {
+        List<IgnoredPart> all = new ArrayList<>(left);
         all.addAll(more);
         return new Sheet(name, header, headingRows, lines, all);
     }

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hito.platform.TooLarge;
-import org.hito.spreadsheet.table.LeftOut.Kind;
+import org.hito.spreadsheet.table.IgnoredPart.Kind;
 import org.hito.spreadsheet.table.Sheet.Line;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +23,7 @@ final class TableFinder {
     private final Grid grid;
     private final ToIntFunction<List<String>> known;
     private final HeadingRows finder;
-    private final List<LeftOut> left = new ArrayList<>();
+    private final List<IgnoredPart> left = new ArrayList<>();
 
     TableFinder(Grid grid, ToIntFunction<List<String>> known) {
         this.grid = grid;
@@ -43,7 +43,7 @@ final class TableFinder {
         if (data.size() > Sheet.MAX_LINES) {
             throw new TooLarge("problem.sheet-lines", Sheet.MAX_LINES);
         }
-        left.sort(Comparator.comparingInt(LeftOut::line));
+        left.sort(Comparator.comparingInt(IgnoredPart::line));
         return sheet(headings, data);
     }
 
@@ -83,7 +83,7 @@ final class TableFinder {
                 next += block.size();
             } else if (startsLikeHeading && texts.contains(row.cells())
                     || !kept.isEmpty() && startsTable(row, headings.get(0), startsLikeHeading)) {
-                left.add(LeftOut.line(Kind.OTHER_TABLE, row));
+                left.add(IgnoredPart.line(Kind.OTHER_TABLE, row));
                 break;
             } else {
                 kept.add(row);
@@ -136,7 +136,7 @@ final class TableFinder {
         grid.hiddenColumns().stream()
                 .filter(used::get)
                 .map(it -> header.get(it).isEmpty() ? Sheet.letter(it) : header.get(it))
-                .forEach(it -> left.add(new LeftOut(Kind.HIDDEN_COLUMN, 0, it)));
+                .forEach(it -> left.add(new IgnoredPart(Kind.HIDDEN_COLUMN, 0, it)));
         return new Sheet(grid.name(), header, spread, onlyColumns(used, data), left);
     }
 
@@ -154,7 +154,7 @@ final class TableFinder {
         List<Line> kept = new ArrayList<>();
         for (Line row : rows) {
             if (test.test(row)) {
-                left.add(LeftOut.line(kind, row));
+                left.add(IgnoredPart.line(kind, row));
             } else {
                 kept.add(row);
             }
@@ -163,7 +163,7 @@ final class TableFinder {
     }
 
     private void leaveOut(Kind kind, List<Line> rows) {
-        rows.forEach(it -> left.add(LeftOut.line(kind, it)));
+        rows.forEach(it -> left.add(IgnoredPart.line(kind, it)));
     }
 
     private static int width(List<Line> rows) {

@@ -61,7 +61,7 @@ public record Workbook(List<Grid> grids) {
                 .toList();
     }
 
-    public List<LeftOut> hiddenSheets() {
+    public List<IgnoredPart> hiddenSheets() {
         return grids.stream().filter(Grid::hidden).map(Workbook::leftOut).toList();
     }
 
@@ -88,7 +88,7 @@ public record Workbook(List<Grid> grids) {
                 .orElseThrow(() -> new BadInput("problem.sheet-unknown", name, String.join(", ", names())));
     }
 
-    private static LeftOut leftOut(Grid grid) {
-        return new LeftOut(grid.hidden() ? LeftOut.Kind.HIDDEN_SHEET : LeftOut.Kind.SHEET, 0, grid.name());
+    private static IgnoredPart leftOut(Grid grid) {
+        return new IgnoredPart(grid.hidden() ? IgnoredPart.Kind.HIDDEN_SHEET : IgnoredPart.Kind.SHEET, 0, grid.name());
     }
 }

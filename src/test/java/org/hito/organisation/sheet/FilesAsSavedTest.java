@@ -19,7 +19,7 @@ import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.MappedSheet;
 import org.hito.spreadsheet.mapping.Mapping;
 import org.hito.spreadsheet.mapping.Question;
-import org.hito.spreadsheet.table.LeftOut;
+import org.hito.spreadsheet.table.IgnoredPart;
 import org.hito.spreadsheet.table.Sheet;
 import org.hito.testing.HitoTest;
 import org.hito.workflow.engine.DeployedForms;
@@ -104,11 +104,11 @@ class FilesAsSavedTest {
         assertThat(sheet.lines()).extracting(Sheet.Line::number).containsExactly(5);
         assertThat(sheet.left())
                 .containsExactlyInAnyOrder(
-                        new LeftOut(LeftOut.Kind.TITLE, 1, "CÁMARA DE COMERCIO DE LA SABANA"),
-                        new LeftOut(LeftOut.Kind.TITLE, 2, "Empresas renovadas a 30 de junio"),
-                        new LeftOut(LeftOut.Kind.SHEET, 0, "Notas"),
-                        new LeftOut(LeftOut.Kind.TOTAL, 6, "TOTAL"),
-                        new LeftOut(LeftOut.Kind.TOTAL, 7, "Total: 1"));
+                        new IgnoredPart(IgnoredPart.Kind.TITLE, 1, "CÁMARA DE COMERCIO DE LA SABANA"),
+                        new IgnoredPart(IgnoredPart.Kind.TITLE, 2, "Empresas renovadas a 30 de junio"),
+                        new IgnoredPart(IgnoredPart.Kind.SHEET, 0, "Notas"),
+                        new IgnoredPart(IgnoredPart.Kind.TOTAL, 6, "TOTAL"),
+                        new IgnoredPart(IgnoredPart.Kind.TOTAL, 7, "Total: 1"));
     }
 
     @ParameterizedTest

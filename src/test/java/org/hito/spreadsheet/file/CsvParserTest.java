@@ -12,7 +12,7 @@ import org.hito.platform.BadInput;
 import org.hito.platform.TooLarge;
 import org.hito.platform.file.WrongFileType;
 import org.hito.platform.web.Csv;
-import org.hito.spreadsheet.table.LeftOut;
+import org.hito.spreadsheet.table.IgnoredPart;
 import org.hito.spreadsheet.table.Sheet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -117,7 +117,7 @@ class CsvParserTest {
     void warns_about_a_rare_encoding(String charset) {
         assertThat(read("Nombre\nAna Muñoz Peña\nJosé", Charset.forName(charset))
                         .left())
-                .containsExactly(new LeftOut(LeftOut.Kind.RARE_ENCODING, 0, "Muñoz"));
+                .containsExactly(new IgnoredPart(IgnoredPart.Kind.RARE_ENCODING, 0, "Muñoz"));
     }
 
     @ParameterizedTest

@@ -19,7 +19,7 @@ import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 import org.hito.platform.TooLarge;
 import org.hito.platform.file.WrongFileType;
-import org.hito.spreadsheet.table.LeftOut;
+import org.hito.spreadsheet.table.IgnoredPart;
 import org.hito.spreadsheet.table.Sheet;
 import org.hito.testing.Archives;
 import org.junit.jupiter.api.Test;
@@ -147,7 +147,7 @@ class XlsxParserTest {
         Sheet sheet = read(withCells("<c r=\"D2\"><f>1+1</f><v/></c>"));
 
         assertThat(sheet.lines().get(0).cell(3)).isEqualTo("#N/A");
-        assertThat(sheet.left()).contains(new LeftOut(LeftOut.Kind.UNCALCULATED, 2, "Una"));
+        assertThat(sheet.left()).contains(new IgnoredPart(IgnoredPart.Kind.UNCALCULATED, 2, "Una"));
     }
 
     @Test
@@ -158,7 +158,7 @@ class XlsxParserTest {
 
         assertThat(read(saved).lines().get(0).cells()).endsWith("0", "2", "0");
         assertThat(never.lines().get(0).cells()).endsWith("#N/A", "2", "0");
-        assertThat(never.left()).contains(new LeftOut(LeftOut.Kind.UNCALCULATED, 2, "Una"));
+        assertThat(never.left()).contains(new IgnoredPart(IgnoredPart.Kind.UNCALCULATED, 2, "Una"));
     }
 
     @Test

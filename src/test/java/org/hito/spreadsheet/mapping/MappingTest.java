@@ -12,7 +12,7 @@ import org.hito.form.typed.DateOrder;
 import org.hito.form.typed.DecimalSign;
 import org.hito.platform.BadInput;
 import org.hito.spreadsheet.file.SheetReader;
-import org.hito.spreadsheet.table.LeftOut;
+import org.hito.spreadsheet.table.IgnoredPart;
 import org.hito.spreadsheet.table.Sheet;
 import org.hito.spreadsheet.upload.ImportOptions;
 import org.jspecify.annotations.Nullable;
@@ -174,8 +174,8 @@ class MappingTest {
 
     @Test
     void joinsManyHiddenRowsInOneRemark() {
-        List<LeftOut> hidden = IntStream.range(2, 502)
-                .mapToObj(row -> new LeftOut(LeftOut.Kind.HIDDEN_ROW, row, "a"))
+        List<IgnoredPart> hidden = IntStream.range(2, 502)
+                .mapToObj(row -> new IgnoredPart(IgnoredPart.Kind.HIDDEN_ROW, row, "a"))
                 .toList();
 
         assertThat(Remark.ofLeftOut(hidden)).extracting(it -> it.rows().size()).containsExactly(500);

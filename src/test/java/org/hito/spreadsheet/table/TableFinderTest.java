@@ -101,7 +101,7 @@ class TableFinderTest {
 
         assertThat(read(start + ";I;II~B;3;4", null).lines()).hasSize(2);
         assertThat(read(start + ";III;IV~A;3;4", null).left())
-                .containsExactly(new LeftOut(LeftOut.Kind.OTHER_TABLE, 4, "Indicador"));
+                .containsExactly(new IgnoredPart(IgnoredPart.Kind.OTHER_TABLE, 4, "Indicador"));
     }
 
     @Test

@@ -25,7 +25,7 @@ import org.hito.results.importing.SheetValue;
 import org.hito.results.measurement.RecordMeasurementForm;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.ImportWarning;
-import org.hito.spreadsheet.table.LeftOut;
+import org.hito.spreadsheet.table.IgnoredPart;
 import org.hito.spreadsheet.table.Sheet;
 import org.hito.spreadsheet.upload.ImportOptions;
 import org.hito.spreadsheet.upload.UploadedFile;
@@ -158,8 +158,8 @@ class LinesApi {
         return new LinesPreview(
                 text.text(),
                 sheet.left().stream()
-                        .filter(it -> it.kind() == LeftOut.Kind.SHEET)
-                        .map(LeftOut::words)
+                        .filter(it -> it.kind() == IgnoredPart.Kind.SHEET)
+                        .map(IgnoredPart::words)
                         .toList(),
                 IntStream.range(0, text.lines().size())
                         .mapToObj(it ->

@@ -8,7 +8,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
  * @param words the first text of the row, the heading of the column or the name of the sheet
  */
 @Schema(name = "LeftOut")
-public record LeftOut(Kind kind, int line, String words) {
+public record IgnoredPart(Kind kind, int line, String words) {
 
     private static final int LONGEST = 80;
 
@@ -36,12 +36,12 @@ public record LeftOut(Kind kind, int line, String words) {
         RARE_ENCODING
     }
 
-    public LeftOut {
+    public IgnoredPart {
         words = words.length() > LONGEST ? words.substring(0, LONGEST) : words;
     }
 
-    public static LeftOut line(Kind kind, Sheet.Line line) {
-        return new LeftOut(kind, line.number(), line.words());
+    public static IgnoredPart line(Kind kind, Sheet.Line line) {
+        return new IgnoredPart(kind, line.number(), line.words());
     }
 
     /** The key of the message that describes this. Its arguments are the words and the line. */
