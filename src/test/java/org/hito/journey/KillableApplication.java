@@ -15,7 +15,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
 import org.hito.HitoApplication;
 import org.hito.testing.ChildJvm;
-import org.hito.testing.KeptDemonstration;
+import org.hito.testing.CachedDemonstration;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.FileSystemUtils;
 
@@ -34,7 +34,7 @@ class KillableApplication implements AutoCloseable {
 
     KillableApplication() throws IOException, SQLException {
         folder = Files.createTempDirectory("mortal");
-        KeptDemonstration.begin(folder.resolve("data"));
+        CachedDemonstration.begin(folder.resolve("data"));
         port = freePort();
         client = new ApiClient(port);
     }

@@ -69,7 +69,7 @@ import org.springframework.test.context.bean.override.mockito.MockitoSpyBean;
     TestSessions.class
 })
 @MockitoSpyBean(types = PasswordEncoder.class)
-@ContextConfiguration(initializers = {FreshDatabase.class, PlayedOnce.class})
+@ContextConfiguration(initializers = {FreshDatabase.class, SharedDemonstration.class})
 @TestExecutionListeners(
         listeners = {ClassIsolation.class, ClockRelease.class, ResponseValidation.Listener.class},
         mergeMode = TestExecutionListeners.MergeMode.MERGE_WITH_DEFAULTS)

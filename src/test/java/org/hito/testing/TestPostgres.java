@@ -163,8 +163,8 @@ public final class TestPostgres {
     }
 
     private static String migrationsDigest() {
-        Path classes = MadeOf.mainClasses();
-        return new MadeOf()
+        Path classes = BuildFingerprint.mainClasses();
+        return new BuildFingerprint()
                 .and(classes.resolve("db"))
                 .and(classes.resolve(EngineTables.class.getPackageName().replace('.', '/')))
                 .and(classes.resolve(MomentsInUtc.class.getPackageName().replace('.', '/')))

@@ -16,7 +16,7 @@ import org.hito.testing.Api;
 import org.hito.testing.As;
 import org.hito.testing.Community;
 import org.hito.testing.HitoTest;
-import org.hito.testing.HonestActs;
+import org.hito.testing.AuditedCommandsCheck;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,7 +26,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.MockMvc;
 
 @HitoTest
-class CouncilChangesTest extends HonestActs {
+class CouncilChangesTest extends AuditedCommandsCheck {
 
     private static final Map<String, String> GROUNDS = Map.of("grounds", "Lo decidió la junta directiva");
 

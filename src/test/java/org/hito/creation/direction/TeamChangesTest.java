@@ -17,7 +17,7 @@ import org.hito.notification.Mailbox;
 import org.hito.platform.CommunityCalendar;
 import org.hito.testing.Api;
 import org.hito.testing.As;
-import org.hito.testing.HonestActs;
+import org.hito.testing.AuditedCommandsCheck;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,7 +28,7 @@ import org.springframework.test.web.servlet.MockMvc;
 import tools.jackson.databind.node.ObjectNode;
 
 @MailTest
-class TeamChangesTest extends HonestActs {
+class TeamChangesTest extends AuditedCommandsCheck {
 
     @Autowired
     MockMvc mvc;

@@ -21,7 +21,7 @@ import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
-import org.hito.testing.HonestActs;
+import org.hito.testing.AuditedCommandsCheck;
 import org.hito.testing.SendsTwice;
 import org.hito.workflow.task.MyTasks.TaskView;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +36,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 /** Tests changing and cancelling a firm event after its invitation, and correcting its records. */
 @HitoTest
 @ExtendWith(SendsTwice.class)
-class ChangedFirmEventsTest extends HonestActs {
+class ChangedFirmEventsTest extends AuditedCommandsCheck {
 
     ChangedFirmEventsTest() {
         super("encounter", "guest", "deal", "contact");

@@ -17,7 +17,7 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
-import org.hito.testing.HonestActs;
+import org.hito.testing.AuditedCommandsCheck;
 import org.hito.testing.SendsTwice;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -31,7 +31,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 /** Tests firm events through the REST API: invitation, planning, check-in and outcomes. */
 @HitoTest
 @ExtendWith(SendsTwice.class)
-class FirmEventsTest extends HonestActs {
+class FirmEventsTest extends AuditedCommandsCheck {
 
     FirmEventsTest() {
         super("encounter", "guest", "deal", "contact");

@@ -16,7 +16,7 @@ import org.hito.testing.Answer;
 import org.hito.testing.Api;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
-import org.hito.testing.HonestActs;
+import org.hito.testing.AuditedCommandsCheck;
 import org.hito.testing.SendsTwice;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -27,7 +27,7 @@ import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilde
 
 @HitoTest
 @ExtendWith(SendsTwice.class)
-class EnrolmentWebTest extends HonestActs {
+class EnrolmentWebTest extends AuditedCommandsCheck {
 
     EnrolmentWebTest() {
         super("organisation", "enrolment");

@@ -22,14 +22,14 @@ import org.hito.platform.TaxId;
 import org.hito.testing.Api;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
-import org.hito.testing.HonestActs;
+import org.hito.testing.AuditedCommandsCheck;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;
 
 @HitoTest
-class RegionChangesTest extends HonestActs {
+class RegionChangesTest extends AuditedCommandsCheck {
 
     @Autowired
     MockMvc mvc;

@@ -29,7 +29,7 @@ import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.Community;
 import org.hito.testing.HitoTest;
-import org.hito.testing.HonestActs;
+import org.hito.testing.AuditedCommandsCheck;
 import org.hito.testing.SendsTwice;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -40,7 +40,7 @@ import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilde
 
 @HitoTest
 @ExtendWith(SendsTwice.class)
-class OrganisationMergerTest extends HonestActs {
+class OrganisationMergerTest extends AuditedCommandsCheck {
 
     OrganisationMergerTest() {
         super("organisation", "enrolment", "commitment");

@@ -17,11 +17,11 @@ import java.util.stream.Stream;
 import org.hito.HitoApplication;
 
 /** A fingerprint of the inputs of a cached result. It changes with the code, the libraries or the date. */
-final class MadeOf {
+final class BuildFingerprint {
 
     private final MessageDigest digest;
 
-    MadeOf() {
+    BuildFingerprint() {
         try {
             digest = MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
@@ -29,7 +29,7 @@ final class MadeOf {
         }
     }
 
-    MadeOf and(String text) {
+    BuildFingerprint and(String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         digest.update((bytes.length + ":").getBytes(StandardCharsets.UTF_8));
         digest.update(bytes);
@@ -37,7 +37,7 @@ final class MadeOf {
     }
 
     /** All files below it: classes, models, forms, migrations and texts, by what is in them. */
-    MadeOf and(Path folder) {
+    BuildFingerprint and(Path folder) {
         try (Stream<Path> found = Files.walk(folder)) {
             List<Path> files = found.filter(Files::isRegularFile).sorted().toList();
             for (Path file : files) {
@@ -51,7 +51,7 @@ final class MadeOf {
     }
 
     /** Without the browser driver, which only Failsafe has, so that both test levels get the same result. */
-    MadeOf andLibraries() {
+    BuildFingerprint andLibraries() {
         return and(Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
                 .filter(entry -> !entry.isEmpty() && !entry.contains("driver-bundle"))
                 .sorted()

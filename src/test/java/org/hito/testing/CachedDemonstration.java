@@ -16,7 +16,7 @@ import org.springframework.util.FileSystemUtils;
  * Caches the demonstration's rows and files in {@code target/test-demonstration}, so that tests need not rebuild it. The
  * cache is invalid if it was made from other classes or on another day, or, when {@code CI} is set, by another build.
  */
-public final class KeptDemonstration {
+public final class CachedDemonstration {
 
     private static final Path ALL = Path.of("target", "test-demonstration");
     private static final ZoneId COMMUNITY_ZONE = ZoneId.of("America/Bogota");
@@ -24,22 +24,22 @@ public final class KeptDemonstration {
     private final Path folder;
     private final String madeOf;
 
-    private KeptDemonstration(Path folder, String madeOf) {
+    private CachedDemonstration(Path folder, String madeOf) {
         this.folder = folder;
         this.madeOf = madeOf;
     }
 
-    static KeptDemonstration current() {
-        MadeOf all = new MadeOf()
-                .and(MadeOf.mainClasses())
-                .and(MadeOf.path(KeptDemonstration.class.getResource("")))
+    static CachedDemonstration current() {
+        BuildFingerprint all = new BuildFingerprint()
+                .and(BuildFingerprint.mainClasses())
+                .and(BuildFingerprint.path(CachedDemonstration.class.getResource("")))
                 .andLibraries()
                 .and(LocalDate.now(COMMUNITY_ZONE).toString());
         if ("true".equals(System.getenv("CI"))) {
             all.and(System.getProperty(
                     "hito.test.build", ProcessHandle.current().toString()));
         }
-        return new KeptDemonstration(ALL.resolve("data"), all.word());
+        return new CachedDemonstration(ALL.resolve("data"), all.word());
     }
 
     /**
@@ -47,7 +47,7 @@ public final class KeptDemonstration {
      * played it yet the folder stays away, and the application plays it.
      */
     public static void begin(Path data) throws IOException, SQLException {
-        KeptDemonstration kept = current();
+        CachedDemonstration kept = current();
         try (FileChannel turn = kept.turn()) {
             if (kept.isThere()) {
                 TestServer server = TestServer.startAsAtWork(data);
@@ -79,13 +79,13 @@ public final class KeptDemonstration {
 
     void take(Connection database, Path data) throws SQLException, IOException {
         FileSystemUtils.deleteRecursively(folder);
-        new KeptRows(folder.resolve("rows")).take(database);
+        new DatabaseRowFiles(folder.resolve("rows")).take(database);
         FileSystemUtils.copyRecursively(data, folder.resolve("files"));
         Files.writeString(folder.resolve("made-of"), madeOf);
     }
 
     void give(Connection superuser, Path data) throws SQLException, IOException {
-        new KeptRows(folder.resolve("rows")).putInto(superuser);
+        new DatabaseRowFiles(folder.resolve("rows")).putInto(superuser);
         FileSystemUtils.copyRecursively(folder.resolve("files"), data);
     }
 }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.springframework.beans.factory.annotation.Autowired;
 
 /** Asserts that a test's legitimate commands leave nothing in the tables that the audit log does not record. */
-public abstract class HonestActs {
+public abstract class AuditedCommandsCheck {
 
     private final Set<String> kinds;
 
@@ -21,7 +21,7 @@ public abstract class HonestActs {
     private List<Difference> differed = List.of();
 
     /** @param kinds of records that these acts write */
-    protected HonestActs(String... kinds) {
+    protected AuditedCommandsCheck(String... kinds) {
         this.kinds = Set.of(kinds);
     }
 

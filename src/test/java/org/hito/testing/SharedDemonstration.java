@@ -21,7 +21,7 @@ import org.springframework.core.env.Profiles;
  * caches it, and the others wait for it and load the cache.
  */
 @Order(Ordered.LOWEST_PRECEDENCE)
-class PlayedOnce implements ApplicationContextInitializer<ConfigurableApplicationContext> {
+class SharedDemonstration implements ApplicationContextInitializer<ConfigurableApplicationContext> {
 
     @Override
     public void initialize(ConfigurableApplicationContext context) {
@@ -42,7 +42,7 @@ class PlayedOnce implements ApplicationContextInitializer<ConfigurableApplicatio
         ConfigurableEnvironment environment = context.getEnvironment();
         String url = environment.getRequiredProperty("spring.datasource.url");
         Path data = Path.of(environment.getRequiredProperty("hito.data-dir"));
-        KeptDemonstration kept = KeptDemonstration.current();
+        CachedDemonstration kept = CachedDemonstration.current();
         FileChannel turn = kept.turn();
         if (kept.isThere()) {
             try (turn;

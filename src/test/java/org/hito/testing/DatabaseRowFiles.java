@@ -15,7 +15,7 @@ import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyManager;
 
 /** Saves a database's rows as one file per table, and loads them into any database with the same migrations. */
-final class KeptRows {
+final class DatabaseRowFiles {
 
     /** What rows said before as well, by names that are files too. */
     private static final String TABLES =
@@ -32,7 +32,7 @@ final class KeptRows {
 
     private final Path folder;
 
-    KeptRows(Path folder) {
+    DatabaseRowFiles(Path folder) {
         this.folder = folder;
     }
 
