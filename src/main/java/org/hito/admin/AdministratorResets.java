@@ -13,14 +13,14 @@ import org.hito.identity.AdministratorReset;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.platform.web.DateFormatter;
-import org.hito.workflow.task.AwaitedAct;
-import org.hito.workflow.task.AwaitedActs;
+import org.hito.workflow.task.PendingAction;
+import org.hito.workflow.task.PendingActions;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /** Shows each use of {@code reset-admin} to administrators and auditors. The message cannot be dismissed. */
 @Component
-class AdministratorResets implements AwaitedActs {
+class AdministratorResets implements PendingActions {
 
     private static final Duration SHOWN_FOR = Duration.ofDays(30);
     private static final int LIMIT = 5;
@@ -38,7 +38,7 @@ class AdministratorResets implements AwaitedActs {
     }
 
     @Override
-    public List<AwaitedAct> mine() {
+    public List<PendingAction> mine() {
         PersonView reader = people.current();
         if (!reader.oversees()) {
             return List.of();
@@ -55,9 +55,9 @@ class AdministratorResets implements AwaitedActs {
                 .toList();
     }
 
-    private AwaitedAct line(HistoryEntry entry) {
+    private PendingAction line(HistoryEntry entry) {
         Map<String, @Nullable Object> data = Objects.requireNonNullElse(entry.data(), Map.of());
-        return new AwaitedAct(
+        return new PendingAction(
                 "identity.reset.awaited",
                 Map.of("name", String.valueOf(data.getOrDefault("name", "")), "at", dateFormatter.moment(entry.at())),
                 "/people/" + data.getOrDefault("person", ""));

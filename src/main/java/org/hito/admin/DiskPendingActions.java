@@ -5,13 +5,13 @@ import java.util.Map;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.platform.database.DiskSpace;
-import org.hito.workflow.task.AwaitedAct;
-import org.hito.workflow.task.AwaitedActs;
+import org.hito.workflow.task.PendingAction;
+import org.hito.workflow.task.PendingActions;
 import org.springframework.stereotype.Component;
 
 /** Warns administrators on their start page that disk space is low. */
 @Component
-class DiskPendingActions implements AwaitedActs {
+class DiskPendingActions implements PendingActions {
 
     private final DiskSpace room;
     private final People people;
@@ -22,9 +22,9 @@ class DiskPendingActions implements AwaitedActs {
     }
 
     @Override
-    public List<AwaitedAct> mine() {
+    public List<PendingAction> mine() {
         return room.isLittle() && people.current().has(Role.ADMINISTRATOR)
-                ? List.of(new AwaitedAct(
+                ? List.of(new PendingAction(
                         "upkeep.disk.awaited", Map.of("megabytes", String.valueOf(room.freeMegabytes())), "/incidents"))
                 : List.of();
     }

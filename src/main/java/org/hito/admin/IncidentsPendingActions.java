@@ -7,13 +7,13 @@ import org.hito.identity.Role;
 import org.hito.workflow.engine.ModelIncidents;
 import org.hito.workflow.engine.StuckJobs;
 import org.hito.workflow.external.ExternalTasks;
-import org.hito.workflow.task.AwaitedAct;
-import org.hito.workflow.task.AwaitedActs;
+import org.hito.workflow.task.PendingAction;
+import org.hito.workflow.task.PendingActions;
 import org.springframework.stereotype.Component;
 
 /** Alerts administrators on their start page to failed process steps, which only they can restart. */
 @Component
-class IncidentsPendingActions implements AwaitedActs {
+class IncidentsPendingActions implements PendingActions {
 
     private final StuckJobs jobs;
     private final ModelIncidents modelIncidents;
@@ -28,13 +28,13 @@ class IncidentsPendingActions implements AwaitedActs {
     }
 
     @Override
-    public List<AwaitedAct> mine() {
+    public List<PendingAction> mine() {
         int stuck = people.current().has(Role.ADMINISTRATOR)
                 ? jobs.all().size() + modelIncidents.open().size() + externalTasks.countStuck()
                 : 0;
         return stuck == 0
                 ? List.of()
-                : List.of(new AwaitedAct(
+                : List.of(new PendingAction(
                         "upkeep.incidents.awaited", Map.of("count", String.valueOf(stuck)), "/incidents"));
     }
 }

@@ -5,13 +5,13 @@ import java.util.Map;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.identity.provider.Newcomers;
-import org.hito.workflow.task.AwaitedAct;
-import org.hito.workflow.task.AwaitedActs;
+import org.hito.workflow.task.PendingAction;
+import org.hito.workflow.task.PendingActions;
 import org.springframework.stereotype.Component;
 
 /** Alerts administrators on their start page to people who signed in through an external provider and are waiting for access. */
 @Component
-class NewcomersPendingActions implements AwaitedActs {
+class NewcomersPendingActions implements PendingActions {
 
     private final Newcomers newcomers;
     private final People people;
@@ -22,11 +22,11 @@ class NewcomersPendingActions implements AwaitedActs {
     }
 
     @Override
-    public List<AwaitedAct> mine() {
+    public List<PendingAction> mine() {
         int waiting = people.current().has(Role.ADMINISTRATOR) ? newcomers.all().size() : 0;
         return waiting == 0
                 ? List.of()
-                : List.of(new AwaitedAct(
+                : List.of(new PendingAction(
                         "upkeep.newcomers.awaited", Map.of("count", String.valueOf(waiting)), "/newcomers"));
     }
 }

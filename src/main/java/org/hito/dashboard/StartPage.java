@@ -24,9 +24,9 @@ import org.hito.project.register.Projects;
 import org.hito.project.register.WorkingGroup;
 import org.hito.workflow.tasklist.PendingItem;
 import org.hito.workflow.tasklist.PendingWork;
-import org.hito.workflow.task.Awaited;
-import org.hito.workflow.task.AwaitedAct;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.PendingActionCollector;
+import org.hito.workflow.task.PendingAction;
+import org.hito.workflow.task.InAppNotifications;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -75,7 +75,7 @@ public class StartPage {
      * The sections of the page; a null section does not apply to the user.
      *
      * @param pending without ballots, which are listed with the votes
-     * @param awaited pending actions that are not tasks
+     * @param pendingActionCollector pending actions that are not tasks
      * @param mine initiatives on whose team the user is
      * @param decided recent council decisions on these initiatives
      * @param initiatives all that the user sees, unless there are {@code moreInitiatives}
@@ -83,8 +83,8 @@ public class StartPage {
     public record Content(
             PersonView person,
             List<PendingItem> pending,
-            List<Notices.Notice> notices,
-            List<AwaitedAct> awaited,
+            List<InAppNotifications.InAppNotification> notices,
+            List<PendingAction> awaited,
             List<InitiativeList.Row> mine,
             List<Round> decided,
             List<InitiativeList.Row> initiatives,
@@ -107,8 +107,8 @@ public class StartPage {
 
     private final People people;
     private final PendingWork work;
-    private final Notices notices;
-    private final Awaited awaited;
+    private final InAppNotifications inAppNotifications;
+    private final PendingActionCollector pendingActionCollector;
     private final InitiativeList initiatives;
     private final InitiativeAccess access;
     private final RoundList rounds;
@@ -123,8 +123,8 @@ public class StartPage {
     StartPage(
             People people,
             PendingWork work,
-            Notices notices,
-            Awaited awaited,
+            InAppNotifications inAppNotifications,
+            PendingActionCollector pendingActionCollector,
             InitiativeList initiatives,
             InitiativeAccess access,
             RoundList rounds,
@@ -137,8 +137,8 @@ public class StartPage {
             Team team) {
         this.people = people;
         this.work = work;
-        this.notices = notices;
-        this.awaited = awaited;
+        this.inAppNotifications = inAppNotifications;
+        this.pendingActionCollector = pendingActionCollector;
         this.initiatives = initiatives;
         this.access = access;
         this.rounds = rounds;
@@ -161,8 +161,8 @@ public class StartPage {
         return new Content(
                 person,
                 work.mostUrgent(LINES, task -> votes != null && BALLOTS.contains(task.definition())),
-                notices.mine(TASKS),
-                awaited.mine(),
+                inAppNotifications.mine(TASKS),
+                pendingActionCollector.mine(),
                 mine,
                 mine.isEmpty()
                         ? List.of()

@@ -23,22 +23,22 @@ class SubjectsOfTasks {
 
     @Bean
     TaskSubjects conditionsOfTasks(ConditionList conditions) {
-        return TaskSubjects.together("condition-follow-up", conditions::texts);
+        return TaskSubjects.batched("condition-follow-up", conditions::texts);
     }
 
     @Bean
     TaskSubjects questionsOfTasks(Consultations consultations) {
-        return TaskSubjects.together("advisory-opinion", consultations::titles);
+        return TaskSubjects.batched("advisory-opinion", consultations::titles);
     }
 
     @Bean
     TaskSubjects firmsOfTasks(Enrolments enrolments) {
-        return TaskSubjects.together("firm-enrolment", enrolments::firms);
+        return TaskSubjects.batched("firm-enrolment", enrolments::firms);
     }
 
     @Bean
     TaskSubjects sessionsOfTasks(SessionOfTask sessions, Bodies bodies, DateFormatter dateFormatter) {
-        return TaskSubjects.together("council-session", ids -> {
+        return TaskSubjects.batched("council-session", ids -> {
             List<Session> all = sessions.all(ids);
             Map<UUID, String> names =
                     bodies.names(all.stream().map(Session::body).collect(toSet()));

@@ -154,9 +154,9 @@ class DemoActionRunner {
             Map<String, String> words) {
         LocalDate day = today();
         as(username, () -> {
-            TaskForms.Handed handed = handle.form(task);
+            TaskForms.PreparedForm preparedForm = handle.form(task);
             ObjectNode told = texts.answers(form, own, words, day);
-            ObjectNode data = (ObjectNode) withEvidence(merged(handed, told), initiative, handed.reference());
+            ObjectNode data = (ObjectNode) withEvidence(merged(preparedForm, told), initiative, preparedForm.reference());
             complete.execute(task, data);
             return null;
         });
@@ -166,17 +166,17 @@ class DemoActionRunner {
      * Merges the story's answers into the form's initial values. Fixed rows are answered in order; a list whose rows are
      * only suggestions is replaced.
      */
-    private ObjectNode merged(TaskForms.Handed handed, ObjectNode told) {
+    private ObjectNode merged(TaskForms.PreparedForm preparedForm, ObjectNode told) {
         ObjectNode data = json.createObjectNode();
-        handed.schema().fields().forEach(field -> copyInitialValue(field, handed.initial(), data));
+        preparedForm.schema().fields().forEach(field -> copyInitialValue(field, preparedForm.initial(), data));
         told.properties().forEach(field -> {
-            JsonNode fixed = handed.initial().get(field.getKey());
+            JsonNode fixed = preparedForm.initial().get(field.getKey());
             boolean rows = field.getValue().isArray()
                     && fixed != null
                     && fixed.isArray()
                     && !fixed.isEmpty()
                     && fixed.get(0).isObject()
-                    && !proposed(handed.schema(), field);
+                    && !proposed(preparedForm.schema(), field);
             data.set(
                     field.getKey(),
                     rows ? answerRows((ArrayNode) fixed, (ArrayNode) field.getValue()) : field.getValue());

@@ -25,17 +25,17 @@ class DemoAnchors {
     }
 
     void name(UUID initiative, ObjectNode data) {
-        TaskForms.Handed handed = commands.form(NameAnchor.class, initiative);
-        resolveLabel(handed, ANCHOR, data, ANCHOR);
-        data.path(PULLS).forEach(it -> resolveLabel(handed, PULLS + "." + FIRM, (ObjectNode) it, FIRM));
+        TaskForms.PreparedForm preparedForm = commands.form(NameAnchor.class, initiative);
+        resolveLabel(preparedForm, ANCHOR, data, ANCHOR);
+        data.path(PULLS).forEach(it -> resolveLabel(preparedForm, PULLS + "." + FIRM, (ObjectNode) it, FIRM));
         commands.submit(NameAnchor.class, initiative, data);
     }
 
-    private static void resolveLabel(TaskForms.Handed handed, String field, ObjectNode row, String key) {
+    private static void resolveLabel(TaskForms.PreparedForm preparedForm, String field, ObjectNode row, String key) {
         String label = row.path(key).asString();
         row.put(
                 key,
-                handed.schema().field(field).stream()
+                preparedForm.schema().field(field).stream()
                         .flatMap(it -> it.options().stream())
                         .filter(it -> it.label().equals(label))
                         .map(FormOption::value)

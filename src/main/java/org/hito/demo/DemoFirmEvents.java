@@ -21,7 +21,7 @@ import org.hito.workflow.task.FormCommands;
 import org.hito.workflow.task.HandleTask;
 import org.hito.workflow.task.MyTasks;
 import org.hito.workflow.task.MyTasks.TaskView;
-import org.hito.workflow.task.TaskForms.Handed;
+import org.hito.workflow.task.TaskForms.PreparedForm;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
@@ -96,12 +96,12 @@ class DemoFirmEvents {
     }
 
     /** Returns the form data with the firm that the story names. */
-    private static ObjectNode withFirm(Handed handed, String field, OperationStep it) {
-        return it.data().put(field, option(handed, field, String.valueOf(it.firm())));
+    private static ObjectNode withFirm(PreparedForm preparedForm, String field, OperationStep it) {
+        return it.data().put(field, option(preparedForm, field, String.valueOf(it.firm())));
     }
 
-    private static String option(Handed handed, String field, String label) {
-        return handed.schema().field(field).stream()
+    private static String option(PreparedForm preparedForm, String field, String label) {
+        return preparedForm.schema().field(field).stream()
                 .flatMap(found -> found.options().stream())
                 .filter(found -> found.label().equals(label))
                 .map(FormOption::value)
@@ -111,10 +111,10 @@ class DemoFirmEvents {
 
     /** Returns the check-ins of those who attended, some without an invitation. */
     private List<CheckInMark> marks(UUID encounter, ObjectNode data) {
-        Handed handed = commands.form(RecordDeal.class, encounter);
+        PreparedForm preparedForm = commands.form(RecordDeal.class, encounter);
         List<CheckInMark> marks = new ArrayList<>();
         data.path("came")
-                .forEach(it -> marks.add(new CheckInMark(option(handed, "seller", it.asString()), null, true, null)));
+                .forEach(it -> marks.add(new CheckInMark(option(preparedForm, "seller", it.asString()), null, true, null)));
         data.path("unannounced").forEach(it -> marks.add(new CheckInMark(null, it.asString(), true, null)));
         return marks;
     }

@@ -24,7 +24,7 @@ import org.hito.demo.DemoStory.StoryBallot;
 import org.hito.demo.DemoStory.InitiativeStory;
 import org.hito.demo.DemoStory.Step;
 import org.hito.workflow.task.FormCommands;
-import org.hito.workflow.task.InboxTasks;
+import org.hito.workflow.task.TaskOperations;
 import org.hito.workflow.task.MyTasks.TaskView;
 import org.hito.workflow.task.TaskRow;
 import org.jspecify.annotations.Nullable;
@@ -61,7 +61,7 @@ class DemoLifecycle {
     private final DemoTexts texts;
     private final DemoInitiatives initiatives;
     private final FormCommands commands;
-    private final InboxTasks tasks;
+    private final TaskOperations tasks;
     private final DemoVotes votes;
     private final DemoBodies bodies;
     private final DemoOrganisations actors;
@@ -77,7 +77,7 @@ class DemoLifecycle {
             DemoTexts texts,
             DemoInitiatives initiatives,
             FormCommands commands,
-            InboxTasks tasks,
+            TaskOperations tasks,
             DemoVotes votes,
             DemoBodies bodies,
             DemoOrganisations actors,

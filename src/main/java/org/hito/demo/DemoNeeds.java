@@ -57,8 +57,8 @@ class DemoNeeds {
         commands.submit(RecordMarketStep.class, initiative, data);
     }
 
-    private static String chosen(TaskForms.Handed handed, String field, Predicate<String> label) {
-        return handed.schema().field(field).stream()
+    private static String chosen(TaskForms.PreparedForm preparedForm, String field, Predicate<String> label) {
+        return preparedForm.schema().field(field).stream()
                 .flatMap(it -> it.options().stream())
                 .filter(it -> label.test(it.label()) || label.test(it.value()))
                 .map(FormOption::value)

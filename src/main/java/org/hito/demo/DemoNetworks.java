@@ -68,19 +68,19 @@ class DemoNetworks {
     }
 
     /** Replaces the labels in a field with the values of the matching options. */
-    private static ObjectNode resolveLabels(TaskForms.Handed handed, ObjectNode data, String field) {
+    private static ObjectNode resolveLabels(TaskForms.PreparedForm preparedForm, ObjectNode data, String field) {
         if (data.get(field) instanceof ArrayNode labels) {
             ArrayNode values = data.arrayNode();
-            labels.forEach(it -> values.add(value(handed, field, it.asString())));
+            labels.forEach(it -> values.add(value(preparedForm, field, it.asString())));
             data.set(field, values);
         } else {
-            data.put(field, value(handed, field, data.path(field).asString()));
+            data.put(field, value(preparedForm, field, data.path(field).asString()));
         }
         return data;
     }
 
-    private static String value(TaskForms.Handed handed, String field, String label) {
-        return handed.schema().field(field).stream()
+    private static String value(TaskForms.PreparedForm preparedForm, String field, String label) {
+        return preparedForm.schema().field(field).stream()
                 .flatMap(it -> it.options().stream())
                 .filter(it -> it.label().equals(label))
                 .map(FormOption::value)

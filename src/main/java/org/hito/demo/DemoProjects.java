@@ -18,7 +18,7 @@ import org.hito.project.proposal.ProposeProjectStart;
 import org.hito.project.register.GateDeciders;
 import org.hito.project.register.Projects;
 import org.hito.workflow.task.FormCommands;
-import org.hito.workflow.task.InboxTasks;
+import org.hito.workflow.task.TaskOperations;
 import org.hito.workflow.task.TaskRow;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Profile;
@@ -43,7 +43,7 @@ class DemoProjects {
     private final DemoActionRunner acts;
     private final DemoTexts texts;
     private final FormCommands commands;
-    private final InboxTasks tasks;
+    private final TaskOperations tasks;
     private final DemoVotes votes;
     private final Commands runner;
     private final DemoInitiatives initiatives;
@@ -57,7 +57,7 @@ class DemoProjects {
             DemoActionRunner acts,
             DemoTexts texts,
             FormCommands commands,
-            InboxTasks tasks,
+            TaskOperations tasks,
             DemoVotes votes,
             Commands runner,
             DemoInitiatives initiatives,

@@ -7,7 +7,7 @@ import org.hito.council.round.CastBallot;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
 import org.hito.demo.DemoStory.StoryBallot;
-import org.hito.workflow.task.InboxTasks;
+import org.hito.workflow.task.TaskOperations;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
@@ -20,11 +20,11 @@ class DemoVotes {
     static final String TASK = "vote-on-milestone";
 
     private final DemoActionRunner acts;
-    private final InboxTasks tasks;
+    private final TaskOperations tasks;
     private final RoundList rounds;
     private final CastBallot ballots;
 
-    DemoVotes(DemoActionRunner acts, InboxTasks tasks, RoundList rounds, CastBallot ballots) {
+    DemoVotes(DemoActionRunner acts, TaskOperations tasks, RoundList rounds, CastBallot ballots) {
         this.acts = acts;
         this.tasks = tasks;
         this.rounds = rounds;

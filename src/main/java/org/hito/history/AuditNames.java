@@ -21,7 +21,7 @@ import org.hito.council.round.RoundList;
 import org.hito.identity.FirmNames;
 import org.hito.initiative.Initiatives;
 import org.hito.project.register.Projects;
-import org.hito.workflow.task.TaskThings;
+import org.hito.workflow.task.TaskCaptions;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -48,7 +48,7 @@ public class AuditNames {
     private final RoundList rounds;
     private final ItemTitles titles;
     private final ObjectProvider<FirmNames> firms;
-    private final TaskThings tasks;
+    private final TaskCaptions tasks;
     private final RecordLookup records;
     private final MessageSource messages;
 
@@ -60,7 +60,7 @@ public class AuditNames {
             RoundList rounds,
             ItemTitles titles,
             ObjectProvider<FirmNames> firms,
-            TaskThings tasks,
+            TaskCaptions tasks,
             RecordLookup records,
             MessageSource messages) {
         this.people = people;

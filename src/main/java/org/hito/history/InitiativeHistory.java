@@ -28,7 +28,7 @@ import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
 import org.hito.platform.past.AsOfReader;
 import org.hito.project.register.Projects;
-import org.hito.workflow.task.TaskThings;
+import org.hito.workflow.task.TaskCaptions;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -86,7 +86,7 @@ public class InitiativeHistory {
     private final AuditNames names;
     private final RecusedHolderResolver holders;
     private final AuditSentences sentences;
-    private final TaskThings things;
+    private final TaskCaptions things;
     private final ItemTitles titles;
     private final AsOfReader asOfReader;
     private final Initiatives initiatives;
@@ -101,7 +101,7 @@ public class InitiativeHistory {
             AuditNames names,
             RecusedHolderResolver holders,
             AuditSentences sentences,
-            TaskThings things,
+            TaskCaptions things,
             ItemTitles titles,
             AsOfReader asOfReader,
             Initiatives initiatives) {

@@ -17,7 +17,7 @@ import org.hito.identity.Role;
 import org.hito.initiative.Team;
 import org.hito.platform.ActingUser;
 import org.hito.platform.CurrentUser;
-import org.hito.workflow.task.InboxTasks;
+import org.hito.workflow.task.TaskOperations;
 import org.hito.workflow.task.TaskOpened;
 import org.hito.workflow.task.TaskRow;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
@@ -44,7 +44,7 @@ class DemoMails {
     private final TaskNotification task;
     private final People people;
     private final Team team;
-    private final InboxTasks tasks;
+    private final TaskOperations tasks;
     private final RoundList rounds;
     private final CurrentUser currentUser;
     private final TransactionTemplate transaction;
@@ -59,7 +59,7 @@ class DemoMails {
             TaskNotification task,
             People people,
             Team team,
-            InboxTasks tasks,
+            TaskOperations tasks,
             RoundList rounds,
             CurrentUser currentUser,
             TransactionTemplate transaction,

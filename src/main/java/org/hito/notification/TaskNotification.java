@@ -12,7 +12,7 @@ import org.hito.initiative.Initiatives;
 import org.hito.workflow.engine.Models;
 import org.hito.workflow.task.TaskHandedOver;
 import org.hito.workflow.task.TaskOpened;
-import org.hito.workflow.task.TaskThings;
+import org.hito.workflow.task.TaskCaptions;
 import org.hito.workflow.task.TasksOfProcess;
 import org.springframework.context.event.EventListener;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -30,7 +30,7 @@ class TaskNotification implements NotificationKind {
     private final Initiatives initiatives;
     private final RecipientResolver recipientResolver;
     private final Models models;
-    private final TaskThings things;
+    private final TaskCaptions things;
 
     TaskNotification(
             Outbox outbox,
@@ -38,7 +38,7 @@ class TaskNotification implements NotificationKind {
             Initiatives initiatives,
             RecipientResolver recipientResolver,
             Models models,
-            TaskThings things) {
+            TaskCaptions things) {
         this.outbox = outbox;
         this.tasks = tasks;
         this.initiatives = initiatives;

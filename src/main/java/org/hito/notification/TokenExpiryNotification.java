@@ -11,7 +11,7 @@ import org.hito.identity.Role;
 import org.hito.identity.Tokens;
 import org.hito.platform.scheduling.OnTheHour;
 import org.hito.platform.web.DateFormatter;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.InAppNotifications;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -25,7 +25,7 @@ class TokenExpiryNotification implements NotificationKind {
     private final Tokens tokens;
     private final People people;
     private final Outbox outbox;
-    private final Notices notices;
+    private final InAppNotifications inAppNotifications;
     private final DateFormatter dateFormatter;
     private final TransactionTemplate transaction;
 
@@ -33,13 +33,13 @@ class TokenExpiryNotification implements NotificationKind {
             Tokens tokens,
             People people,
             Outbox outbox,
-            Notices notices,
+            InAppNotifications inAppNotifications,
             DateFormatter dateFormatter,
             TransactionTemplate transaction) {
         this.tokens = tokens;
         this.people = people;
         this.outbox = outbox;
-        this.notices = notices;
+        this.inAppNotifications = inAppNotifications;
         this.dateFormatter = dateFormatter;
         this.transaction = transaction;
     }
@@ -59,9 +59,9 @@ class TokenExpiryNotification implements NotificationKind {
     void warn() {
         transaction.executeWithoutResult(status -> tokens.claimExpiring().forEach(token -> {
             String id = token.id().toString();
-            notices.putLatest(
+            inAppNotifications.putLatest(
                     recipients(token).stream()
-                            .map(it -> Notices.key("person", it))
+                            .map(it -> InAppNotifications.key("person", it))
                             .toList(),
                     NOTICE,
                     Map.of(
@@ -81,7 +81,7 @@ class TokenExpiryNotification implements NotificationKind {
 
     @EventListener
     void on(Tokens.ExpiringTokenRevoked event) {
-        notices.withdraw(NOTICE, null, Map.of("token", event.id().toString()));
+        inAppNotifications.withdraw(NOTICE, null, Map.of("token", event.id().toString()));
     }
 
     @Override

@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Map;
 import org.hito.identity.People;
 import org.hito.identity.Role;
-import org.hito.workflow.task.AwaitedAct;
-import org.hito.workflow.task.AwaitedActs;
+import org.hito.workflow.task.PendingAction;
+import org.hito.workflow.task.PendingActions;
 import org.springframework.stereotype.Component;
 
 /** Warns administrators on their start page about mails that were refused and mails that keep failing. */
 @Component
-class UndeliveredMails implements AwaitedActs {
+class UndeliveredMails implements PendingActions {
 
     /** Some addresses stay invalid, so the warning about a refused mail ends by itself. */
     private static final Duration REFUSED_SHOWN_FOR = Duration.ofDays(7);
@@ -33,13 +33,13 @@ class UndeliveredMails implements AwaitedActs {
     }
 
     @Override
-    public List<AwaitedAct> mine() {
+    public List<PendingAction> mine() {
         if (!people.current().has(Role.ADMINISTRATOR)) {
             return List.of();
         }
         Instant now = clock.instant();
         MailTable.Undelivered count = mails.undelivered(now.minus(REFUSED_SHOWN_FOR), now.minus(DELAYED_AFTER));
-        List<AwaitedAct> warnings = new ArrayList<>();
+        List<PendingAction> warnings = new ArrayList<>();
         if (count.delayed() > 0) {
             warnings.add(warning("notification.queue.delayed", count.delayed(), Mail.State.WAITING));
         }
@@ -49,7 +49,7 @@ class UndeliveredMails implements AwaitedActs {
         return warnings;
     }
 
-    private static AwaitedAct warning(String key, int count, Mail.State state) {
-        return new AwaitedAct(key, Map.of("count", String.valueOf(count)), "/mail-queue?state=" + state);
+    private static PendingAction warning(String key, int count, Mail.State state) {
+        return new PendingAction(key, Map.of("count", String.valueOf(count)), "/mail-queue?state=" + state);
     }
 }

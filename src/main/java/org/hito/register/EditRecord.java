@@ -57,7 +57,7 @@ public abstract class EditRecord<T extends Record> implements FormCommand<T, T>,
 
     /** The record has more values than the form has fields. */
     @Override
-    public TaskForms.Handed adjust(TaskForms.Handed form, T record) {
+    public TaskForms.PreparedForm adjust(TaskForms.PreparedForm form, T record) {
         form.initial()
                 .retain(FormField.flatten(form.schema().fields()).stream()
                         .map(FormField::key)

@@ -132,16 +132,16 @@ class RowChanges {
                 .about(row.id());
     }
 
-    TaskForms.Handed form(String id, RowForm fields, FormPrefill options, StoredRow row) {
+    TaskForms.PreparedForm form(String id, RowForm fields, FormPrefill options, StoredRow row) {
         ObjectNode stored = fields.answers(row);
-        TaskForms.Handed blank = forms.blank(id, options.withData(null), row.id());
+        TaskForms.PreparedForm blank = forms.blank(id, options.withData(null), row.id());
         FormSchema schema = fields.restrict(
                 blank.schema(),
                 stored,
                 it -> Optional.ofNullable(lookup.titles(List.of(it)).get(it)));
         stored.retain(
                 FormField.flatten(schema.fields()).stream().map(FormField::key).toList());
-        return new TaskForms.Handed(blank.form(), schema, stored, stored.deepCopy(), blank.topic(), Map.of());
+        return new TaskForms.PreparedForm(blank.form(), schema, stored, stored.deepCopy(), blank.topic(), Map.of());
     }
 
     /** The row, whoever the current user is. */

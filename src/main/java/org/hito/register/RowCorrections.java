@@ -312,7 +312,7 @@ public final class RowCorrections implements Correctable<StoredRow> {
     }
 
     @Override
-    public TaskForms.Handed form(StoredRow row) {
+    public TaskForms.PreparedForm form(StoredRow row) {
         StoredRow shown = new StoredRow(
                 row.id(),
                 row.owner(),
@@ -321,7 +321,7 @@ public final class RowCorrections implements Correctable<StoredRow> {
                 row.list(),
                 row.columns().deepCopy());
         beforeShow.accept(row, shown.columns());
-        TaskForms.Handed form = changes.get().form(formId(), fields, prefill.apply(row), shown);
+        TaskForms.PreparedForm form = changes.get().form(formId(), fields, prefill.apply(row), shown);
         return form.offering(adjustment.apply(row, form.schema()));
     }
 
@@ -333,7 +333,7 @@ public final class RowCorrections implements Correctable<StoredRow> {
     @Override
     public Submitted submit(StoredRow row, FormInput input, String grounds) {
         ObjectNode sent = input.raw().deepCopy();
-        TaskForms.Handed form = input.form();
+        TaskForms.PreparedForm form = input.form();
         for (var choice : openChoices.entrySet()) {
             Optional<FormOption> named =
                     sent.path(choice.getKey()).asStringOpt().flatMap(choice.getValue());

@@ -15,7 +15,7 @@ import org.hito.workflow.engine.Processes;
 import org.hito.workflow.engine.StartableProcess;
 import org.hito.workflow.region.TaskAssignment;
 import org.hito.workflow.task.FormEntries;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.InAppNotifications;
 import org.hito.workflow.task.TaskRow;
 import org.hito.workflow.task.TaskSubmitted;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +35,7 @@ class RequestLifecycle {
     private final Models models;
     private final FormEntries entries;
     private final DeployedForms forms;
-    private final Notices notices;
+    private final InAppNotifications inAppNotifications;
     private final Clock clock;
 
     RequestLifecycle(
@@ -45,7 +45,7 @@ class RequestLifecycle {
             Models models,
             FormEntries entries,
             DeployedForms forms,
-            Notices notices,
+            InAppNotifications inAppNotifications,
             Clock clock) {
         this.table = table;
         this.votes = votes;
@@ -53,7 +53,7 @@ class RequestLifecycle {
         this.models = models;
         this.entries = entries;
         this.forms = forms;
-        this.notices = notices;
+        this.inAppNotifications = inAppNotifications;
         this.clock = clock;
     }
 
@@ -72,8 +72,8 @@ class RequestLifecycle {
             if (table.end(request.id(), end, outcome, now())) {
                 // Another branch may have ended the process while the council was still voting.
                 votes.withdraw(request, outcome);
-                notices.put(
-                        List.of(Notices.key("person", request.requester())),
+                inAppNotifications.put(
+                        List.of(InAppNotifications.key("person", request.requester())),
                         "request.ended",
                         Map.of(
                                 "reference",

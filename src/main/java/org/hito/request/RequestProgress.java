@@ -9,7 +9,7 @@ import org.hito.identity.PersonView;
 import org.hito.workflow.engine.Models;
 import org.hito.workflow.engine.Processes;
 import org.hito.workflow.task.AudienceMembers;
-import org.hito.workflow.task.InboxTasks;
+import org.hito.workflow.task.TaskOperations;
 import org.hito.workflow.task.MyTasks;
 import org.hito.workflow.task.TaskNames;
 import org.hito.workflow.task.TaskRow;
@@ -39,7 +39,7 @@ public class RequestProgress {
 
     private final Processes processes;
     private final Models models;
-    private final InboxTasks inbox;
+    private final TaskOperations taskList;
     private final MyTasks myTasks;
     private final TaskNames names;
     private final AudienceMembers members;
@@ -48,14 +48,14 @@ public class RequestProgress {
     RequestProgress(
             Processes processes,
             Models models,
-            InboxTasks inbox,
+            TaskOperations taskList,
             MyTasks myTasks,
             TaskNames names,
             AudienceMembers members,
             People people) {
         this.processes = processes;
         this.models = models;
-        this.inbox = inbox;
+        this.taskList = taskList;
         this.myTasks = myTasks;
         this.names = names;
         this.members = members;
@@ -66,11 +66,11 @@ public class RequestProgress {
     public Progress of(Request request) {
         String key = request.id().toString();
         Processes.ProcessNode node = processes.node(request.type(), key).orElseThrow();
-        List<TaskRow> open = inbox.openIn(request.initiative()).stream()
+        List<TaskRow> open = taskList.openIn(request.initiative()).stream()
                 .filter(it -> it.businessKey().equals(key))
                 .toList();
         List<String> ids = open.stream().map(TaskRow::id).toList();
-        Map<String, List<String>> audiences = inbox.audiences(ids);
+        Map<String, List<String>> audiences = taskList.audiences(ids);
         Set<String> mine = myTasks.doable(ids);
         return new Progress(
                 node,

@@ -133,7 +133,7 @@ public class RequestTypes {
         if (allowed.isEmpty()) {
             return Stream.empty();
         }
-        TaskForms.Handed form = forms.blank(process, allowed.get(0));
+        TaskForms.PreparedForm form = forms.blank(process, allowed.get(0));
         String description = models.documentation(process.definition(), process.key(), LocaleContextHolder.getLocale());
         return Stream.of(new RequestType(
                 process.key(),

@@ -294,7 +294,7 @@ class ConditionalWritesTest {
     }
 
     private ObjectNode answers(CreationScene.Stage stage, String formId) {
-        TaskForms.Handed form = creation.as(stage.director(), () -> forms.form(formId, stage.initiative(), true));
+        TaskForms.PreparedForm form = creation.as(stage.director(), () -> forms.form(formId, stage.initiative(), true));
         return stage.client().answer(form.schema(), form.initial());
     }
 

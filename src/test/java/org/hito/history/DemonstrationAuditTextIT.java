@@ -41,9 +41,9 @@ import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.DemoTest;
 import org.hito.testing.Depth;
-import org.hito.workflow.task.InboxTasks;
+import org.hito.workflow.task.TaskOperations;
 import org.hito.workflow.task.TaskRow;
-import org.hito.workflow.task.TaskThings;
+import org.hito.workflow.task.TaskCaptions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -96,10 +96,10 @@ class DemonstrationAuditTextIT {
     AuditValueFormatter words;
 
     @Autowired
-    InboxTasks tasks;
+    TaskOperations tasks;
 
     @Autowired
-    TaskThings things;
+    TaskCaptions things;
 
     @Autowired
     ItemTitles titles;
@@ -345,13 +345,13 @@ class DemonstrationAuditTextIT {
                 .stream()
                 .filter(it -> opened.containsKey(it.id()))
                 .toList();
-        Map<String, TaskThings.Thing> listed = things.of(open);
+        Map<String, TaskCaptions.TaskCaption> listed = things.of(open);
 
         assertThat(open)
                 .extracting(TaskRow::process)
                 .contains("operating-year", "condition-follow-up", "firm-call", "project-gate", "phase-mobilisation");
         assertThat(open).isNotEmpty().allSatisfy(it -> assertThat(opened.get(it.id()))
-                .contains(titles.say(listed.get(it.id()).saidInInitiative())));
+                .contains(titles.say(listed.get(it.id()).textInInitiative())));
     }
 
     @Test

@@ -14,9 +14,9 @@ import org.hito.project.gate.ReassignGates;
 import org.hito.project.proposal.ProposalFlashMessage;
 import org.hito.project.register.Project;
 import org.hito.project.register.Projects;
-import org.hito.workflow.task.Awaited;
-import org.hito.workflow.task.AwaitedAct;
-import org.hito.workflow.task.WhatFollows;
+import org.hito.workflow.task.PendingActionCollector;
+import org.hito.workflow.task.PendingAction;
+import org.hito.workflow.task.NextStepFinder;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -40,7 +40,7 @@ class GatesByTwoTest extends ProjectJourney {
     ReassignGates passOn;
 
     @Autowired
-    Awaited awaited;
+    PendingActionCollector pendingActionCollector;
 
     @Autowired
     CurrentUser currentUser;
@@ -52,7 +52,7 @@ class GatesByTwoTest extends ProjectJourney {
     ProposalFlashMessage notice;
 
     @Autowired
-    WhatFollows follows;
+    NextStepFinder follows;
 
     @AfterEach
     void asBefore() {
@@ -217,9 +217,9 @@ class GatesByTwoTest extends ProjectJourney {
         String project = propose(Map.of());
 
         assertThat(tasks("chair", project)).hasSize(1);
-        List<AwaitedAct> told = currentUser.as(ActingUser.person(as.view("admin").id()), awaited::mine);
+        List<PendingAction> told = currentUser.as(ActingUser.person(as.view("admin").id()), pendingActionCollector::mine);
         assertThat(told)
-                .contains(new AwaitedAct("project.gate-decider.UNKNOWN", Map.of("person", "nadie"), "/community"));
+                .contains(new PendingAction("project.gate-decider.UNKNOWN", Map.of("person", "nadie"), "/community"));
     }
 
     @Test

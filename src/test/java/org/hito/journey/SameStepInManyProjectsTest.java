@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.hito.platform.ActingUser;
 import org.hito.platform.CurrentUser;
-import org.hito.workflow.task.WhatFollows;
+import org.hito.workflow.task.NextStepFinder;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import tools.jackson.databind.JsonNode;
@@ -19,7 +19,7 @@ import tools.jackson.databind.JsonNode;
 class SameStepInManyProjectsTest extends ProjectJourney {
 
     @Autowired
-    WhatFollows follows;
+    NextStepFinder follows;
 
     @Autowired
     CurrentUser currentUser;
@@ -60,7 +60,7 @@ class SameStepInManyProjectsTest extends ProjectJourney {
                 .contains(after(go).task());
     }
 
-    private WhatFollows.Following after(JsonNode task) {
+    private NextStepFinder.NextStep after(JsonNode task) {
         return currentUser.as(
                 ActingUser.person(as.view("director").id()),
                 () -> follows.after(task.path("id").asString()));

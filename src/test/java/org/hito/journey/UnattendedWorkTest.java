@@ -8,7 +8,7 @@ import java.util.Map;
 import org.hito.platform.ActingUser;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.MovableClock;
-import org.hito.workflow.task.Awaited;
+import org.hito.workflow.task.PendingActionCollector;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import tools.jackson.databind.JsonNode;
@@ -17,7 +17,7 @@ import tools.jackson.databind.JsonNode;
 class UnattendedWorkTest extends ProjectJourney {
 
     @Autowired
-    Awaited awaited;
+    PendingActionCollector pendingActionCollector;
 
     @Autowired
     CurrentUser currentUser;
@@ -58,7 +58,7 @@ class UnattendedWorkTest extends ProjectJourney {
     }
 
     private List<String> paths(String person) {
-        return currentUser.as(ActingUser.person(as.view(person).id()), awaited::mine).stream()
+        return currentUser.as(ActingUser.person(as.view(person).id()), pendingActionCollector::mine).stream()
                 .map(it -> it.path())
                 .toList();
     }

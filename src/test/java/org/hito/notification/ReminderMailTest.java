@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.creation.phase.CreationScene;
-import org.hito.workflow.task.InboxTasks;
+import org.hito.workflow.task.TaskOperations;
 import org.hito.workflow.task.ReminderSent;
 import org.hito.workflow.task.TaskOpened;
 import org.hito.workflow.task.TaskRow;
@@ -22,7 +22,7 @@ class ReminderMailTest {
     CreationScene creation;
 
     @Autowired
-    InboxTasks tasks;
+    TaskOperations tasks;
 
     @Autowired
     RecordingMailSender door;

@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Map;
 import org.hito.identity.People;
 import org.hito.identity.Role;
-import org.hito.workflow.task.AwaitedAct;
-import org.hito.workflow.task.AwaitedActs;
+import org.hito.workflow.task.PendingAction;
+import org.hito.workflow.task.PendingActions;
 import org.springframework.stereotype.Component;
 
 /** Warns administrators on their start page that backups are failing. */
 @Component
-class BackupPendingActions implements AwaitedActs {
+class BackupPendingActions implements PendingActions {
 
     private final Backups backups;
     private final People people;
@@ -21,9 +21,9 @@ class BackupPendingActions implements AwaitedActs {
     }
 
     @Override
-    public List<AwaitedAct> mine() {
+    public List<PendingAction> mine() {
         return people.current().has(Role.ADMINISTRATOR) && backups.currentStatus().late()
-                ? List.of(new AwaitedAct("upkeep.backup.awaited", Map.of(), "/incidents"))
+                ? List.of(new PendingAction("upkeep.backup.awaited", Map.of(), "/incidents"))
                 : List.of();
     }
 }

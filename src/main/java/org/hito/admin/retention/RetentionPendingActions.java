@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Map;
 import org.hito.identity.People;
 import org.hito.identity.Role;
-import org.hito.workflow.task.AwaitedAct;
-import org.hito.workflow.task.AwaitedActs;
+import org.hito.workflow.task.PendingAction;
+import org.hito.workflow.task.PendingActions;
 import org.springframework.stereotype.Component;
 
 /** Alerts administrators on their start page to data whose retention period has ended. */
 @Component
-class RetentionPendingActions implements AwaitedActs {
+class RetentionPendingActions implements PendingActions {
 
     private final RetentionOverview overview;
     private final People people;
@@ -21,10 +21,10 @@ class RetentionPendingActions implements AwaitedActs {
     }
 
     @Override
-    public List<AwaitedAct> mine() {
+    public List<PendingAction> mine() {
         int due = people.current().has(Role.ADMINISTRATOR) ? overview.due().size() : 0;
         return due == 0
                 ? List.of()
-                : List.of(new AwaitedAct("keeping.due.awaited", Map.of("count", String.valueOf(due)), "/retention"));
+                : List.of(new PendingAction("keeping.due.awaited", Map.of("count", String.valueOf(due)), "/retention"));
     }
 }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.identity.People;
 import org.hito.platform.NotFound;
-import org.hito.workflow.task.InboxTasks;
+import org.hito.workflow.task.TaskOperations;
 import org.hito.workflow.task.TaskNames;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -24,11 +24,11 @@ public class SoleAssigneeTasks {
     @Schema(name = "Waiting")
     public record WaitingTask(String name, @Nullable Instant due) {}
 
-    private final InboxTasks tasks;
+    private final TaskOperations tasks;
     private final TaskNames names;
     private final People people;
 
-    SoleAssigneeTasks(InboxTasks tasks, TaskNames names, People people) {
+    SoleAssigneeTasks(TaskOperations tasks, TaskNames names, People people) {
         this.tasks = tasks;
         this.names = names;
         this.people = people;

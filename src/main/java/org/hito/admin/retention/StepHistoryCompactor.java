@@ -6,7 +6,7 @@ import java.time.Instant;
 import org.hito.identity.erasure.RetentionHolds;
 import org.hito.identity.erasure.CleanupLog;
 import org.hito.identity.erasure.StorageCategory;
-import org.hito.workflow.engine.EndedProcesses;
+import org.hito.workflow.engine.ProcessHistoryArchiver;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -22,7 +22,7 @@ class StepHistoryCompactor {
 
     private static final int AT_ONCE = 50;
 
-    private final EndedProcesses ended;
+    private final ProcessHistoryArchiver ended;
     private final RetentionHolds holds;
     private final CleanupLog cleanupLog;
     private final TransactionTemplate transaction;
@@ -30,7 +30,7 @@ class StepHistoryCompactor {
     private final Duration keep;
 
     StepHistoryCompactor(
-            EndedProcesses ended,
+            ProcessHistoryArchiver ended,
             RetentionHolds holds,
             CleanupLog cleanupLog,
             TransactionTemplate transaction,
@@ -65,7 +65,7 @@ class StepHistoryCompactor {
 
     private int compactBatch(Instant endedBefore) {
         Integer moved = transaction.execute(status -> {
-            int some = ended.takeOver(endedBefore, AT_ONCE);
+            int some = ended.archive(endedBefore, AT_ONCE);
             cleanupLog.note(StorageCategory.STEPS, some);
             return some;
         });

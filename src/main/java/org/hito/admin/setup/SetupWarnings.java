@@ -14,8 +14,8 @@ import org.hito.platform.NotAllowed;
 import org.hito.platform.startup.UnknownSettings;
 import org.hito.platform.web.MessageFormatter;
 import org.hito.workflow.engine.RegionProblems;
-import org.hito.workflow.task.AwaitedAct;
-import org.hito.workflow.task.AwaitedActs;
+import org.hito.workflow.task.PendingAction;
+import org.hito.workflow.task.PendingActions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.event.ApplicationStartedEvent;
@@ -25,7 +25,7 @@ import org.springframework.stereotype.Component;
 
 /** Collects the setup warnings for the log, the administrator's start page and the page that explains them. */
 @Component
-public class SetupWarnings implements AwaitedActs {
+public class SetupWarnings implements PendingActions {
 
     private static final Logger LOG = LoggerFactory.getLogger(SetupWarnings.class);
 
@@ -80,12 +80,12 @@ public class SetupWarnings implements AwaitedActs {
     }
 
     @Override
-    public List<AwaitedAct> mine() {
+    public List<PendingAction> mine() {
         if (!people.current().has(Role.ADMINISTRATOR)) {
             return List.of();
         }
         return current().stream()
-                .map(it -> new AwaitedAct(it.key(), it.args(), "/setup-warnings"))
+                .map(it -> new PendingAction(it.key(), it.args(), "/setup-warnings"))
                 .toList();
     }
 

@@ -25,8 +25,8 @@ import org.hito.platform.NotFound;
 import org.hito.workflow.engine.Models;
 import org.hito.workflow.engine.StepTimes;
 import org.hito.workflow.engine.StepTimes.Stay;
-import org.hito.workflow.engine.StepTimes.Taken;
-import org.hito.workflow.task.TaskThings;
+import org.hito.workflow.engine.StepTimes.StepDuration;
+import org.hito.workflow.task.TaskCaptions;
 import org.hito.workflow.task.TasksOfProcess;
 import org.hito.workflow.task.TasksOfProcess.TaskOf;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +57,7 @@ public class StepDurations {
     }
 
     /** @param calls the model that the step calls, or null */
-    public record Line(Taken taken, String name, @Nullable String calls) {}
+    public record Line(StepDuration taken, String name, @Nullable String calls) {}
 
     /** @param longest the step with the longest median duration, or null if no step has been completed */
     public record Report(String model, String name, List<Line> lines, @Nullable Line longest) {}
@@ -77,7 +77,7 @@ public class StepDurations {
     private final StepTimes times;
     private final Models models;
     private final TasksOfProcess tasks;
-    private final TaskThings things;
+    private final TaskCaptions things;
     private final AuditNames names;
     private final Clock clock;
 
@@ -87,7 +87,7 @@ public class StepDurations {
             StepTimes times,
             Models models,
             TasksOfProcess tasks,
-            TaskThings things,
+            TaskCaptions things,
             AuditNames names,
             Clock clock) {
         this.desk = desk;

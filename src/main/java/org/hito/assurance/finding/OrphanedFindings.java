@@ -10,14 +10,14 @@ import org.hito.assurance.finding.Finding.Status;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
-import org.hito.workflow.task.AwaitedAct;
-import org.hito.workflow.task.AwaitedActs;
+import org.hito.workflow.task.PendingAction;
+import org.hito.workflow.task.PendingActions;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /** Alerts auditors to findings that are waiting for a person who can no longer sign in. */
 @Component
-class OrphanedFindings implements AwaitedActs {
+class OrphanedFindings implements PendingActions {
 
     private final FindingTable table;
     private final People people;
@@ -28,7 +28,7 @@ class OrphanedFindings implements AwaitedActs {
     }
 
     @Override
-    public List<AwaitedAct> mine() {
+    public List<PendingAction> mine() {
         if (!people.current().has(Role.AUDITOR)) {
             return List.of();
         }
@@ -39,7 +39,7 @@ class OrphanedFindings implements AwaitedActs {
         return open.stream()
                 .filter(it ->
                         it.status() == Status.OPEN ? !answers(all.get(it.owner())) : !judges(all.get(it.writer())))
-                .map(it -> new AwaitedAct(
+                .map(it -> new PendingAction(
                         "finding.left." + it.status(),
                         Map.of("number", String.valueOf(it.number()), "title", it.title()),
                         "/findings/" + it.id()))

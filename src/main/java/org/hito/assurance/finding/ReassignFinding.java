@@ -23,8 +23,8 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
-import org.hito.workflow.task.InboxTasks;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.TaskOperations;
+import org.hito.workflow.task.InAppNotifications;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
 
@@ -46,8 +46,8 @@ public class ReassignFinding implements InputCommand<Finding, ReassignFinding.Ne
     private final Findings findings;
     private final FindingTable table;
     private final FindingAuditWriter auditLog;
-    private final InboxTasks tasks;
-    private final Notices notices;
+    private final TaskOperations tasks;
+    private final InAppNotifications inAppNotifications;
     private final ApplicationEventPublisher events;
     private final People people;
     private final CurrentUser currentUser;
@@ -58,8 +58,8 @@ public class ReassignFinding implements InputCommand<Finding, ReassignFinding.Ne
             Findings findings,
             FindingTable table,
             FindingAuditWriter auditLog,
-            InboxTasks tasks,
-            Notices notices,
+            TaskOperations tasks,
+            InAppNotifications inAppNotifications,
             ApplicationEventPublisher events,
             People people,
             CurrentUser currentUser,
@@ -69,7 +69,7 @@ public class ReassignFinding implements InputCommand<Finding, ReassignFinding.Ne
         this.table = table;
         this.auditLog = auditLog;
         this.tasks = tasks;
-        this.notices = notices;
+        this.inAppNotifications = inAppNotifications;
         this.events = events;
         this.people = people;
         this.currentUser = currentUser;
@@ -135,14 +135,14 @@ public class ReassignFinding implements InputCommand<Finding, ReassignFinding.Ne
         tasks.due(WriteFinding.PROCESS, key, calendar.endOf(due));
         tasks.openAt(WriteFinding.PROCESS, Set.of(ANSWER)).stream()
                 .filter(it -> it.businessKey().equals(key))
-                .forEach(it -> tasks.address(it, List.of(Notices.key(OWNER, owner))));
+                .forEach(it -> tasks.changeAudience(it, List.of(InAppNotifications.key(OWNER, owner))));
         return after;
     }
 
     private void notifyPreviousOwner(Finding before, Finding after) {
         boolean stillRead = after.involves(before.owner());
-        notices.put(
-                List.of(Notices.key("person", before.owner())),
+        inAppNotifications.put(
+                List.of(InAppNotifications.key("person", before.owner())),
                 "finding.handed-on",
                 Map.of(
                         "title",

@@ -11,8 +11,8 @@ import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
-import org.hito.workflow.task.InboxTasks;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.TaskOperations;
+import org.hito.workflow.task.InAppNotifications;
 
 /** Lets another auditor review the answer to a finding whose author is no longer an auditor. */
 @CommandRoute(
@@ -27,10 +27,10 @@ public class TakeReview implements ButtonCommand<Finding, Finding> {
     private static final String JUDGE = "UserTask_JudgeAnswer";
 
     private final FindingAuditWriter auditLog;
-    private final InboxTasks tasks;
+    private final TaskOperations tasks;
     private final People people;
 
-    TakeReview(FindingAuditWriter auditLog, InboxTasks tasks, People people) {
+    TakeReview(FindingAuditWriter auditLog, TaskOperations tasks, People people) {
         this.auditLog = auditLog;
         this.tasks = tasks;
         this.people = people;
@@ -40,8 +40,8 @@ public class TakeReview implements ButtonCommand<Finding, Finding> {
     public List<String> judges(Finding finding) {
         List<PersonView> auditors = people.having(Role.AUDITOR);
         return auditors.isEmpty() || judges(finding.writer(), auditors)
-                ? List.of(Notices.key(OWNER, finding.writer()))
-                : auditors.stream().map(it -> Notices.key(OWNER, it.id())).toList();
+                ? List.of(InAppNotifications.key(OWNER, finding.writer()))
+                : auditors.stream().map(it -> InAppNotifications.key(OWNER, it.id())).toList();
     }
 
     @Override
@@ -57,8 +57,8 @@ public class TakeReview implements ButtonCommand<Finding, Finding> {
     public Finding execute(Finding finding) {
         tasks.openAt(WriteFinding.PROCESS, Set.of(JUDGE)).stream()
                 .filter(it -> it.businessKey().equals(finding.id().toString()))
-                .filter(it -> tasks.address(
-                        it, List.of(Notices.key(OWNER, people.current().id()))))
+                .filter(it -> tasks.changeAudience(
+                        it, List.of(InAppNotifications.key(OWNER, people.current().id()))))
                 .forEach(it -> auditLog.reviewTaken(finding));
         return finding;
     }

@@ -101,7 +101,7 @@ public class WriteFinding implements FormCommand<None, Finding> {
 
     /** The link may name the audit entry that the finding is about. */
     @Override
-    public TaskForms.Handed preselect(TaskForms.Handed form, None none, Target target) {
+    public TaskForms.PreparedForm preselect(TaskForms.PreparedForm form, None none, Target target) {
         String entry = target.parameter("entry");
         return entry == null || entry.isBlank()
                 ? form
@@ -109,7 +109,7 @@ public class WriteFinding implements FormCommand<None, Finding> {
     }
 
     @Override
-    public StartFormPage.Around layout(StartFormPage.Around standard, None none, Model model) {
+    public StartFormPage.PageLayout layout(StartFormPage.PageLayout standard, None none, Model model) {
         model.addAttribute("entryField", "entry");
         return standard;
     }

@@ -24,7 +24,7 @@ import org.hito.platform.SearchPatterns;
 import org.hito.platform.web.SearchableMessageSource;
 import org.hito.project.register.ProjectList;
 import org.hito.workflow.engine.Models;
-import org.hito.workflow.task.TaskThings;
+import org.hito.workflow.task.TaskCaptions;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
@@ -61,7 +61,7 @@ class AuditSearchTermResolver {
     private final InitiativeList initiatives;
     private final ProjectList projects;
     private final Bodies bodies;
-    private final TaskThings tasks;
+    private final TaskCaptions tasks;
     private final VotedMatters matters;
     private final CommunityProfile community;
 
@@ -74,7 +74,7 @@ class AuditSearchTermResolver {
             InitiativeList initiatives,
             ProjectList projects,
             Bodies bodies,
-            TaskThings tasks,
+            TaskCaptions tasks,
             VotedMatters matters,
             CommunityProfile community) {
         this.texts = texts;

@@ -7,7 +7,7 @@ import org.hito.initiative.InitiativeResumed;
 import org.hito.initiative.InitiativeWithdrawn;
 import org.hito.platform.WorkingDays;
 import org.hito.workflow.engine.Processes;
-import org.hito.workflow.task.InboxTasks;
+import org.hito.workflow.task.TaskOperations;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -24,7 +24,7 @@ class ConsultationInitiativeListener {
     private final WorkingDays days;
     private final OpinionAuditWriter auditLog;
     private final Processes processes;
-    private final InboxTasks tasks;
+    private final TaskOperations tasks;
 
     ConsultationInitiativeListener(
             OpinionTable table,
@@ -32,7 +32,7 @@ class ConsultationInitiativeListener {
             WorkingDays days,
             OpinionAuditWriter auditLog,
             Processes processes,
-            InboxTasks tasks) {
+            TaskOperations tasks) {
         this.table = table;
         this.close = close;
         this.days = days;

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.TeamRole;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.InAppNotifications;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -19,11 +19,11 @@ import org.springframework.stereotype.Component;
 @Component
 class CouncilChangeNotifications {
 
-    private final Notices notices;
+    private final InAppNotifications inAppNotifications;
     private final Bodies bodies;
 
-    CouncilChangeNotifications(Notices notices, Bodies bodies) {
-        this.notices = notices;
+    CouncilChangeNotifications(InAppNotifications inAppNotifications, Bodies bodies) {
+        this.inAppNotifications = inAppNotifications;
         this.bodies = bodies;
     }
 
@@ -33,25 +33,25 @@ class CouncilChangeNotifications {
      */
     void send(@Nullable Initiative initiative, @Nullable UUID from, UUID to, @Nullable String grounds) {
         List<String> recipients = Stream.concat(Stream.ofNullable(from), Stream.of(to))
-                .flatMap(body -> Stream.of("chair", "member").map(role -> Notices.key(role, body)))
+                .flatMap(body -> Stream.of("chair", "member").map(role -> InAppNotifications.key(role, body)))
                 .collect(Collectors.toCollection(ArrayList::new));
         Map<String, Object> arguments = new HashMap<>();
         arguments.put("council", bodies.get(to).name());
         arguments.put("grounds", Objects.requireNonNullElse(grounds, ""));
         arguments.put("path", "/bodies/" + to);
         if (initiative != null) {
-            recipients.add(Notices.key(TeamRole.DIRECTOR.modelName(), initiative.id()));
+            recipients.add(InAppNotifications.key(TeamRole.DIRECTOR.modelName(), initiative.id()));
             arguments.put("name", initiative.name());
         }
         String event = initiative == null ? "council.community-council-changed" : "council.initiative-moved";
         // Not linked to the initiative, which the former council no longer sees.
-        notices.put(recipients, grounds == null ? event : event + ".grounds", arguments, null);
+        inAppNotifications.put(recipients, grounds == null ? event : event + ".grounds", arguments, null);
     }
 
     void ruleChanged(Body body, LocalDate from) {
-        notices.put(
+        inAppNotifications.put(
                 Stream.of("chair", "member", "substitute")
-                        .map(role -> Notices.key(role, body.id()))
+                        .map(role -> InAppNotifications.key(role, body.id()))
                         .toList(),
                 "council.rule-changed",
                 Map.of("council", body.name(), "from", from.toString(), "path", "/bodies/" + body.id()),

@@ -12,20 +12,20 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.workflow.task.InboxTasks;
+import org.hito.workflow.task.TaskOperations;
 import org.hito.workflow.task.TaskRow;
-import org.hito.workflow.task.WhatFollows;
+import org.hito.workflow.task.NextStepFinder;
 import org.springframework.stereotype.Component;
 
 /** Finds the people responsible for open tasks: the assignee, or all candidates if a task is unclaimed. */
 @Component
-public class TaskAssigneeFinder implements WhatFollows.Doers {
+public class TaskAssigneeFinder implements NextStepFinder.AssigneeNames {
 
-    private final InboxTasks tasks;
+    private final TaskOperations tasks;
     private final HoldersOfRoles holders;
     private final People people;
 
-    TaskAssigneeFinder(InboxTasks tasks, HoldersOfRoles holders, People people) {
+    TaskAssigneeFinder(TaskOperations tasks, HoldersOfRoles holders, People people) {
         this.tasks = tasks;
         this.holders = holders;
         this.people = people;

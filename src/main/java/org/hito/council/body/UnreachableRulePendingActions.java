@@ -5,13 +5,13 @@ import java.util.Map;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
-import org.hito.workflow.task.AwaitedAct;
-import org.hito.workflow.task.AwaitedActs;
+import org.hito.workflow.task.PendingAction;
+import org.hito.workflow.task.PendingActions;
 import org.springframework.stereotype.Component;
 
 /** Alerts the chair and administrators to a body that has too few members for its voting rule. */
 @Component
-class UnreachableRulePendingActions implements AwaitedActs {
+class UnreachableRulePendingActions implements PendingActions {
 
     private final Bodies bodies;
     private final People people;
@@ -22,7 +22,7 @@ class UnreachableRulePendingActions implements AwaitedActs {
     }
 
     @Override
-    public List<AwaitedAct> mine() {
+    public List<PendingAction> mine() {
         PersonView reader = people.current();
         return bodies.all().stream()
                 .filter(RuleReachability::dependsOnSeatCount)
@@ -37,8 +37,8 @@ class UnreachableRulePendingActions implements AwaitedActs {
         return mends && !RuleReachability.unreachable(body, seats).isEmpty();
     }
 
-    private static AwaitedAct line(Body body) {
-        return new AwaitedAct(
+    private static PendingAction line(Body body) {
+        return new PendingAction(
                 "council.rule.beyond.awaited", Map.of("body", body.name()), "/bodies/" + body.id() + "#rule-title");
     }
 }

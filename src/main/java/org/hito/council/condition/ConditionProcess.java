@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.platform.CommunityCalendar;
 import org.hito.workflow.engine.Processes;
-import org.hito.workflow.task.InboxTasks;
+import org.hito.workflow.task.TaskOperations;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -20,11 +20,11 @@ class ConditionProcess {
     private static final String REMINDER = "BoundaryEvent_DueDateNear";
 
     private final Processes processes;
-    private final InboxTasks tasks;
+    private final TaskOperations tasks;
     private final ConditionDates dates;
     private final CommunityCalendar calendar;
 
-    ConditionProcess(Processes processes, InboxTasks tasks, ConditionDates dates, CommunityCalendar calendar) {
+    ConditionProcess(Processes processes, TaskOperations tasks, ConditionDates dates, CommunityCalendar calendar) {
         this.processes = processes;
         this.tasks = tasks;
         this.dates = dates;
@@ -40,7 +40,7 @@ class ConditionProcess {
     }
 
     void settled(UUID condition) {
-        processes.tell("council.condition-settled", PROCESS, condition.toString(), Map.of());
+        processes.sendMessage("council.condition-settled", PROCESS, condition.toString(), Map.of());
     }
 
     void dueMoved(UUID condition, LocalDate due) {
@@ -50,7 +50,7 @@ class ConditionProcess {
     }
 
     void reassign(UUID condition, UUID before, UUID owner) {
-        tasks.handOn(condition.toString(), before, owner);
+        tasks.transfer(condition.toString(), before, owner);
     }
 
     void suspendTimers(UUID condition) {

@@ -2,7 +2,7 @@ package org.hito.council.condition;
 
 import java.util.List;
 import java.util.Map;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.InAppNotifications;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
 
@@ -13,18 +13,18 @@ import org.springframework.stereotype.Component;
 @Component
 class LapseCleanup {
 
-    private final Notices notices;
+    private final InAppNotifications inAppNotifications;
     private final ApplicationEventPublisher events;
 
-    LapseCleanup(Notices notices, ApplicationEventPublisher events) {
-        this.notices = notices;
+    LapseCleanup(InAppNotifications inAppNotifications, ApplicationEventPublisher events) {
+        this.inAppNotifications = inAppNotifications;
         this.events = events;
     }
 
     /** @param condition its state before the change */
     void clear(TrackedCondition condition) {
         for (String told : List.of(LapseCondition.NEAR, LapseCondition.LAPSED)) {
-            notices.withdraw(
+            inAppNotifications.withdraw(
                     told, condition.initiative(), Map.of("text", condition.text(), "title", condition.title()));
         }
         if (condition.lapsed() != null) {

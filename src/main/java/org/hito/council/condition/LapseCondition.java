@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.InAppNotifications;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -22,19 +22,19 @@ public class LapseCondition {
 
     private final ConditionTable table;
     private final ConditionAuditWriter auditLog;
-    private final Notices notices;
+    private final InAppNotifications inAppNotifications;
     private final ApplicationEventPublisher events;
     private final Clock clock;
 
     LapseCondition(
             ConditionTable table,
             ConditionAuditWriter auditLog,
-            Notices notices,
+            InAppNotifications inAppNotifications,
             ApplicationEventPublisher events,
             Clock clock) {
         this.table = table;
         this.auditLog = auditLog;
-        this.notices = notices;
+        this.inAppNotifications = inAppNotifications;
         this.events = events;
         this.clock = clock;
     }
@@ -46,7 +46,7 @@ public class LapseCondition {
         Instant now = clock.instant();
         table.lapsed(id, now);
         auditLog.lapsed(condition, now);
-        sendNotification(condition, LAPSED, List.of(owner(condition), Notices.key("chair", condition.body())));
+        sendNotification(condition, LAPSED, List.of(owner(condition), InAppNotifications.key("chair", condition.body())));
         events.publishEvent(new ConditionLapsed(
                 id,
                 condition.item(),
@@ -70,7 +70,7 @@ public class LapseCondition {
     }
 
     private void sendNotification(TrackedCondition condition, String event, List<String> readers) {
-        notices.put(
+        inAppNotifications.put(
                 readers,
                 event,
                 Map.of(
@@ -84,6 +84,6 @@ public class LapseCondition {
     }
 
     private static String owner(TrackedCondition condition) {
-        return Notices.key("owner", condition.owner());
+        return InAppNotifications.key("owner", condition.owner());
     }
 }

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.CommunityCalendar;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.InAppNotifications;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -19,19 +19,19 @@ public class DecisionReviewReminders {
 
     private final JdbcClient jdbc;
     private final CommunityCalendar calendar;
-    private final Notices notices;
+    private final InAppNotifications inAppNotifications;
     private final DecisionAuditWriter auditLog;
     private final ApplicationEventPublisher events;
 
     DecisionReviewReminders(
             JdbcClient jdbc,
             CommunityCalendar calendar,
-            Notices notices,
+            InAppNotifications inAppNotifications,
             DecisionAuditWriter auditLog,
             ApplicationEventPublisher events) {
         this.jdbc = jdbc;
         this.calendar = calendar;
-        this.notices = notices;
+        this.inAppNotifications = inAppNotifications;
         this.auditLog = auditLog;
         this.events = events;
     }
@@ -56,7 +56,7 @@ public class DecisionReviewReminders {
 
     /** Withdraws the notification after the last planned review. */
     void withdrawReminder(UUID round) {
-        notices.withdraw(path(round));
+        inAppNotifications.withdraw(path(round));
     }
 
     private static String path(UUID round) {
@@ -64,12 +64,12 @@ public class DecisionReviewReminders {
     }
 
     private void sendReminders(ReviewDue review) {
-        List<String> readers = new ArrayList<>(List.of(Notices.key("chair", review.body())));
+        List<String> readers = new ArrayList<>(List.of(InAppNotifications.key("chair", review.body())));
         UUID initiative = review.initiative();
         if (initiative != null) {
-            readers.add(Notices.key(TeamRole.DIRECTOR.modelName(), initiative));
+            readers.add(InAppNotifications.key(TeamRole.DIRECTOR.modelName(), initiative));
         }
-        notices.put(
+        inAppNotifications.put(
                 readers,
                 "council.review-due",
                 Map.of(

@@ -1,6 +1,6 @@
 package org.hito.council.minutes;
 
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.InAppNotifications;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -10,15 +10,15 @@ import org.springframework.transaction.annotation.Transactional;
 @Component
 public class CommentRequestCleanup {
 
-    private final Notices notices;
+    private final InAppNotifications inAppNotifications;
 
-    CommentRequestCleanup(Notices notices) {
-        this.notices = notices;
+    CommentRequestCleanup(InAppNotifications inAppNotifications) {
+        this.inAppNotifications = inAppNotifications;
     }
 
     @EventListener
     @Transactional(propagation = Propagation.MANDATORY)
     public void on(MinutesApproved event) {
-        notices.withdraw("/minutes/" + event.minutes() + "/draft");
+        inAppNotifications.withdraw("/minutes/" + event.minutes() + "/draft");
     }
 }

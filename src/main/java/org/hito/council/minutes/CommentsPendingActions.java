@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Map;
 import org.hito.command.Commands;
 import org.hito.platform.CurrentUser;
-import org.hito.workflow.task.AwaitedAct;
-import org.hito.workflow.task.AwaitedActs;
+import org.hito.workflow.task.PendingAction;
+import org.hito.workflow.task.PendingActions;
 import org.springframework.stereotype.Component;
 
 /** Lists unanswered comments on draft minutes as pending actions for their editors. */
 @Component
-class CommentsPendingActions implements AwaitedActs {
+class CommentsPendingActions implements PendingActions {
 
     private final CommentTable table;
     private final MinutesList list;
@@ -32,7 +32,7 @@ class CommentsPendingActions implements AwaitedActs {
     }
 
     @Override
-    public List<AwaitedAct> mine() {
+    public List<PendingAction> mine() {
         return table.unanswered(currentUser.person()).stream()
                 .flatMap(it -> list.find(it.minutes()).stream()
                         .filter(minutes -> commands.permits(EditMinutesPoint.class, contexts.of(minutes)))
@@ -40,8 +40,8 @@ class CommentsPendingActions implements AwaitedActs {
                 .toList();
     }
 
-    private static AwaitedAct line(Minutes minutes, int comments) {
-        return new AwaitedAct(
+    private static PendingAction line(Minutes minutes, int comments) {
+        return new PendingAction(
                 "council.draft.comments-awaited",
                 Map.of(
                         "comments",

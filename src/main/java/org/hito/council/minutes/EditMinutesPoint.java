@@ -31,8 +31,8 @@ import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.StartDrafts;
-import org.hito.workflow.task.StartFormPage.Around;
-import org.hito.workflow.task.TaskForms.Handed;
+import org.hito.workflow.task.StartFormPage.PageLayout;
+import org.hito.workflow.task.TaskForms.PreparedForm;
 import org.hito.workflow.task.Topic;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -185,8 +185,8 @@ public class EditMinutesPoint
 
     /** Each wording has its own saved draft. The form API takes the wording from the topic that its caller sends. */
     @Override
-    public Handed adjust(Handed complete, MinutesContext context) {
-        Handed form = bodies.get(context.minutes().body()).advisory()
+    public PreparedForm adjust(PreparedForm complete, MinutesContext context) {
+        PreparedForm form = bodies.get(context.minutes().body()).advisory()
                 ? complete
                 : complete.offering(complete.schema().without(RECOMMENDATIONS));
         if (context.target().variables().containsKey(BY_POINT_ID)) {
@@ -198,7 +198,7 @@ public class EditMinutesPoint
 
     /** Resumes a saved draft, even if someone else has edited the point since. */
     @Override
-    public Handed preselect(Handed form, MinutesContext context, Target target) {
+    public PreparedForm preselect(PreparedForm form, MinutesContext context, Target target) {
         return forEachWording(desk.point(context), form)
                 .filter(it -> drafts.find(it).isPresent())
                 .findFirst()
@@ -207,7 +207,7 @@ public class EditMinutesPoint
 
     /** Shows the comments on the point and who is recused from it. After a conflict, the page also shows the current wording. */
     @Override
-    public Around layout(Around standard, MinutesContext context, Model model) {
+    public PageLayout layout(PageLayout standard, MinutesContext context, Model model) {
         DraftPoint point = desk.point(context);
         model.addAttribute("before", "council/draft :: said");
         model.addAttribute("said", comments.on(point));
@@ -291,7 +291,7 @@ public class EditMinutesPoint
     }
 
     /** The form for each wording of the point, newest first, and then for the point before its first wording. */
-    private Stream<Handed> forEachWording(DraftPoint point, Handed form) {
+    private Stream<PreparedForm> forEachWording(DraftPoint point, PreparedForm form) {
         return Stream.concat(
                 table.wordings(point.id()).stream().map(it -> form.on(new Topic(point.id(), it))),
                 Stream.of(form.on(new Topic(point.id(), null))));

@@ -5,14 +5,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.command.Commands;
-import org.hito.workflow.task.AwaitedAct;
-import org.hito.workflow.task.AwaitedActs;
+import org.hito.workflow.task.PendingAction;
+import org.hito.workflow.task.PendingActions;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /** Lists the minutes that the current user has to approve or sign, as pending actions. */
 @Component
-class MinutesPendingActions implements AwaitedActs {
+class MinutesPendingActions implements PendingActions {
 
     private final JdbcClient jdbc;
     private final MinutesTable table;
@@ -27,7 +27,7 @@ class MinutesPendingActions implements AwaitedActs {
     }
 
     @Override
-    public List<AwaitedAct> mine() {
+    public List<PendingAction> mine() {
         List<UUID> unsigned = jdbc.sql("SELECT id FROM council_minutes WHERE status <> 'SIGNED' ORDER BY drafted_at")
                 .query(UUID.class)
                 .list();
@@ -43,8 +43,8 @@ class MinutesPendingActions implements AwaitedActs {
         return commands.permits(SignMinutes.class, context) ? Optional.of("sign") : Optional.empty();
     }
 
-    private static AwaitedAct line(Minutes minutes, String act) {
-        return new AwaitedAct(
+    private static PendingAction line(Minutes minutes, String act) {
+        return new PendingAction(
                 "council.minutes.awaited." + act,
                 Map.of(
                         "number",

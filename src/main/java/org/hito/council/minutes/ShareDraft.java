@@ -11,7 +11,7 @@ import org.hito.command.InputCommand;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.InAppNotifications;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.core.annotation.Order;
 
@@ -36,7 +36,7 @@ public class ShareDraft implements InputCommand<MinutesContext, CommentPeriodReq
     private final CommentTable table;
     private final DraftReaders readers;
     private final DraftAuditWriter auditLog;
-    private final Notices notices;
+    private final InAppNotifications inAppNotifications;
     private final ApplicationEventPublisher events;
     private final CommunityCalendar calendar;
     private final CurrentUser currentUser;
@@ -47,7 +47,7 @@ public class ShareDraft implements InputCommand<MinutesContext, CommentPeriodReq
             CommentTable table,
             DraftReaders readers,
             DraftAuditWriter auditLog,
-            Notices notices,
+            InAppNotifications inAppNotifications,
             ApplicationEventPublisher events,
             CommunityCalendar calendar,
             CurrentUser currentUser,
@@ -56,7 +56,7 @@ public class ShareDraft implements InputCommand<MinutesContext, CommentPeriodReq
         this.table = table;
         this.readers = readers;
         this.auditLog = auditLog;
-        this.notices = notices;
+        this.inAppNotifications = inAppNotifications;
         this.events = events;
         this.calendar = calendar;
         this.currentUser = currentUser;
@@ -83,10 +83,10 @@ public class ShareDraft implements InputCommand<MinutesContext, CommentPeriodReq
         auditLog.shared(minutes, until);
         List<String> keys = readers.of(minutes).stream()
                 .filter(it -> !it.equals(currentUser.person()))
-                .map(it -> Notices.key("owner", it))
+                .map(it -> InAppNotifications.key("owner", it))
                 .sorted()
                 .toList();
-        notices.putLatest(
+        inAppNotifications.putLatest(
                 keys,
                 "council.minutes-shared",
                 Map.of(

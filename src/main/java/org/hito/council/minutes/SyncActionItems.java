@@ -76,6 +76,6 @@ public class SyncActionItems {
         Instant now = clock.instant();
         table.settle(task.id(), AgreedStatus.DROPPED, new ActionItem.Outcome(null, currentUser.person(), now));
         auditLog.dropped(task, now);
-        processes.tell("council.agreed-task-dropped", PROCESS, task.id().toString(), Map.of());
+        processes.sendMessage("council.agreed-task-dropped", PROCESS, task.id().toString(), Map.of());
     }
 }

@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Map;
 import org.hito.council.item.ItemTitles;
 import org.hito.council.round.Round;
-import org.hito.workflow.task.AwaitedAct;
-import org.hito.workflow.task.AwaitedActs;
+import org.hito.workflow.task.PendingAction;
+import org.hito.workflow.task.PendingActions;
 import org.springframework.stereotype.Component;
 
 /** Lists, as pending actions, the written votes of the last 30 days for which the current user can have minutes generated. */
 @Component
-class WrittenVotePendingActions implements AwaitedActs {
+class WrittenVotePendingActions implements PendingActions {
 
     private static final Duration REMINDED = Duration.ofDays(30);
 
@@ -28,7 +28,7 @@ class WrittenVotePendingActions implements AwaitedActs {
     }
 
     @Override
-    public List<AwaitedAct> mine() {
+    public List<PendingAction> mine() {
         Instant since = clock.instant().minus(REMINDED);
         return votes.waiting().stream()
                 .filter(it -> it.end().at() != null && it.end().at().isAfter(since))
@@ -36,8 +36,8 @@ class WrittenVotePendingActions implements AwaitedActs {
                 .toList();
     }
 
-    private AwaitedAct line(Round vote) {
-        return new AwaitedAct(
+    private PendingAction line(Round vote) {
+        return new PendingAction(
                 "council.minutes.awaited.write",
                 Map.of("title", titles.say(vote.item().title())),
                 "/minutes#votes-title");

@@ -4,14 +4,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.platform.CurrentUser;
-import org.hito.workflow.task.AwaitedAct;
-import org.hito.workflow.task.AwaitedActs;
+import org.hito.workflow.task.PendingAction;
+import org.hito.workflow.task.PendingActions;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /** Lists members' unanswered questions as pending actions for the director, until the vote ends. */
 @Component
-class QuestionsPendingActions implements AwaitedActs {
+class QuestionsPendingActions implements PendingActions {
 
     private static final String OPEN =
             """
@@ -32,9 +32,9 @@ class QuestionsPendingActions implements AwaitedActs {
     }
 
     @Override
-    public List<AwaitedAct> mine() {
+    public List<PendingAction> mine() {
         return jdbc.sql(OPEN).param(currentUser.person()).query(Waiting.class).list().stream()
-                .map(it -> new AwaitedAct(
+                .map(it -> new PendingAction(
                         "council.question.awaited",
                         Map.of("title", it.title(), "questions", String.valueOf(it.questions())),
                         "/rounds/" + it.round() + "#questions"))

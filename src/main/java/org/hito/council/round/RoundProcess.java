@@ -9,7 +9,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.platform.CommunityCalendar;
 import org.hito.workflow.engine.Processes;
-import org.hito.workflow.task.InboxTasks;
+import org.hito.workflow.task.TaskOperations;
 import org.hito.workflow.task.TaskRow;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -27,9 +27,9 @@ public class RoundProcess {
             List.of("UserTask_VoteOnMilestone", "UserTask_ChooseAmong", "UserTask_CallAgain");
 
     private final Processes processes;
-    private final InboxTasks tasks;
+    private final TaskOperations tasks;
 
-    RoundProcess(Processes processes, InboxTasks tasks) {
+    RoundProcess(Processes processes, TaskOperations tasks) {
         this.processes = processes;
         this.tasks = tasks;
     }
@@ -72,12 +72,12 @@ public class RoundProcess {
     }
 
     public void roundClosed(UUID item) {
-        processes.tell("council.round-closed", PROCESS, item.toString(), Map.of());
+        processes.sendMessage("council.round-closed", PROCESS, item.toString(), Map.of());
     }
 
     /** Returns false if no process is waiting for the round any more. */
     boolean roundResumed(UUID item) {
-        return processes.tell("council.round-resumed", PROCESS, item.toString(), Map.of());
+        return processes.sendMessage("council.round-resumed", PROCESS, item.toString(), Map.of());
     }
 
     void deadlineMoved(UUID item, java.time.Instant deadline) {

@@ -8,7 +8,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.council.body.SeatsChanged;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.InAppNotifications;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
@@ -28,7 +28,7 @@ class UpdateRolls {
     private final WithdrawCandidates withdrawCandidates;
     private final RoundProcess token;
     private final CouncilAuditWriter auditLog;
-    private final Notices notices;
+    private final InAppNotifications inAppNotifications;
     private final ApplicationEventPublisher events;
 
     UpdateRolls(
@@ -38,7 +38,7 @@ class UpdateRolls {
             WithdrawCandidates withdrawCandidates,
             RoundProcess token,
             CouncilAuditWriter auditLog,
-            Notices notices,
+            InAppNotifications inAppNotifications,
             ApplicationEventPublisher events) {
         this.rounds = rounds;
         this.writer = writer;
@@ -46,7 +46,7 @@ class UpdateRolls {
         this.withdrawCandidates = withdrawCandidates;
         this.token = token;
         this.auditLog = auditLog;
-        this.notices = notices;
+        this.inAppNotifications = inAppNotifications;
         this.events = events;
     }
 
@@ -112,9 +112,9 @@ class UpdateRolls {
         Set<String> voters = round.roll().stream()
                 .filter(RollSeat::voted)
                 .flatMap(seat -> Stream.ofNullable(seat.voter()).filter(seat::admits))
-                .map(it -> Notices.key("owner", it))
+                .map(it -> InAppNotifications.key("owner", it))
                 .collect(Collectors.toSet());
-        notices.putLatest(
+        inAppNotifications.putLatest(
                 voters,
                 "council.ballot-shortened",
                 Map.of("title", round.item().title()),

@@ -14,7 +14,7 @@ import org.hito.council.session.ConveneSession.Plan.NewMatter;
 import org.hito.platform.Ids;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.InAppNotifications;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.core.annotation.Order;
 import org.springframework.dao.DuplicateKeyException;
@@ -42,7 +42,7 @@ public class AddToAgenda implements InputCommand<SessionContext, AgendaPointRequ
     private final AgendaBuilder points;
     private final NoticePeriod noticePeriod;
     private final Bodies bodies;
-    private final Notices notices;
+    private final InAppNotifications inAppNotifications;
     private final ApplicationEventPublisher events;
 
     AddToAgenda(
@@ -51,14 +51,14 @@ public class AddToAgenda implements InputCommand<SessionContext, AgendaPointRequ
             AgendaBuilder points,
             NoticePeriod noticePeriod,
             Bodies bodies,
-            Notices notices,
+            InAppNotifications inAppNotifications,
             ApplicationEventPublisher events) {
         this.writer = writer;
         this.auditLog = auditLog;
         this.points = points;
         this.noticePeriod = noticePeriod;
         this.bodies = bodies;
-        this.notices = notices;
+        this.inAppNotifications = inAppNotifications;
         this.events = events;
     }
 
@@ -106,7 +106,7 @@ public class AddToAgenda implements InputCommand<SessionContext, AgendaPointRequ
         }
         writer.revised(id);
         added.forEach(point -> auditLog.added(session, point, urgency));
-        SessionNotifications.put(notices, session, body.name(), "council.session-agenda-changed");
+        SessionNotifications.put(inAppNotifications, session, body.name(), "council.session-agenda-changed");
         events.publishEvent(new SessionAgendaChanged(id, session.body()));
         return None.NONE;
     }

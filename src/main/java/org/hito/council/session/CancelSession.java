@@ -12,7 +12,7 @@ import org.hito.council.body.Bodies;
 import org.hito.council.round.AgendaItems;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.InAppNotifications;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.core.annotation.Order;
 
@@ -37,7 +37,7 @@ public class CancelSession implements InputCommand<SessionContext, SessionTextRe
     private final SessionAuditWriter auditLog;
     private final AgendaItems items;
     private final Bodies bodies;
-    private final Notices notices;
+    private final InAppNotifications inAppNotifications;
     private final ApplicationEventPublisher events;
     private final CurrentUser currentUser;
     private final Clock clock;
@@ -48,7 +48,7 @@ public class CancelSession implements InputCommand<SessionContext, SessionTextRe
             SessionAuditWriter auditLog,
             AgendaItems items,
             Bodies bodies,
-            Notices notices,
+            InAppNotifications inAppNotifications,
             ApplicationEventPublisher events,
             CurrentUser currentUser,
             Clock clock) {
@@ -57,7 +57,7 @@ public class CancelSession implements InputCommand<SessionContext, SessionTextRe
         this.auditLog = auditLog;
         this.items = items;
         this.bodies = bodies;
-        this.notices = notices;
+        this.inAppNotifications = inAppNotifications;
         this.events = events;
         this.currentUser = currentUser;
         this.clock = clock;
@@ -84,7 +84,7 @@ public class CancelSession implements InputCommand<SessionContext, SessionTextRe
         auditLog.cancelled(session, grounds, now);
         session.waiting().forEach(it -> writer.leftOut(id, it.number(), null));
         items.resumePostponed(id, session.waiting().stream().map(AgendaPoint::item).toList());
-        SessionNotifications.put(notices, session, bodies.get(session.body()).name(), "council.session-cancelled");
+        SessionNotifications.put(inAppNotifications, session, bodies.get(session.body()).name(), "council.session-cancelled");
         events.publishEvent(new SessionCancelled(id, session.body()));
         token.cancelled(id);
         return None.NONE;

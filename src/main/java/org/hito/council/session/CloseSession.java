@@ -15,7 +15,7 @@ import org.hito.command.Target;
 import org.hito.council.round.AgendaItems;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.InAppNotifications;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.core.annotation.Order;
 import org.springframework.transaction.annotation.Propagation;
@@ -44,7 +44,7 @@ public class CloseSession implements InputCommand<SessionContext, SessionTextReq
     private final SessionProcess token;
     private final SessionAuditWriter auditLog;
     private final AgendaItems items;
-    private final Notices notices;
+    private final InAppNotifications inAppNotifications;
     private final ApplicationEventPublisher events;
     private final CurrentUser currentUser;
     private final Clock clock;
@@ -58,7 +58,7 @@ public class CloseSession implements InputCommand<SessionContext, SessionTextReq
             SessionProcess token,
             SessionAuditWriter auditLog,
             AgendaItems items,
-            Notices notices,
+            InAppNotifications inAppNotifications,
             ApplicationEventPublisher events,
             CurrentUser currentUser,
             Clock clock,
@@ -70,7 +70,7 @@ public class CloseSession implements InputCommand<SessionContext, SessionTextReq
         this.token = token;
         this.auditLog = auditLog;
         this.items = items;
-        this.notices = notices;
+        this.inAppNotifications = inAppNotifications;
         this.events = events;
         this.currentUser = currentUser;
         this.clock = clock;
@@ -142,7 +142,7 @@ public class CloseSession implements InputCommand<SessionContext, SessionTextReq
         Instant now = clock.instant();
         writer.end(id, SessionStatus.CLOSED, currentUser.person(), null, now);
         auditLog.closed(table.get(id));
-        SessionNotifications.withdraw(notices, id);
+        SessionNotifications.withdraw(inAppNotifications, id);
         events.publishEvent(new SessionClosed(id, session.body(), now));
     }
 }

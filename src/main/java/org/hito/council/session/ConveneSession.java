@@ -12,7 +12,7 @@ import org.hito.council.round.AgendaItems;
 import org.hito.council.session.AgendaBuilder.Entry;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.StateConflict;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.InAppNotifications;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.dao.DuplicateKeyException;
@@ -34,7 +34,7 @@ public class ConveneSession {
     private final NoticePeriod noticePeriod;
     private final AgendaItems items;
     private final AgendaBuilder points;
-    private final Notices notices;
+    private final InAppNotifications inAppNotifications;
     private final SessionTexts words;
     private final ApplicationEventPublisher events;
     private final CurrentUser currentUser;
@@ -49,7 +49,7 @@ public class ConveneSession {
             NoticePeriod noticePeriod,
             AgendaItems items,
             AgendaBuilder points,
-            Notices notices,
+            InAppNotifications inAppNotifications,
             SessionTexts words,
             ApplicationEventPublisher events,
             CurrentUser currentUser,
@@ -62,7 +62,7 @@ public class ConveneSession {
         this.noticePeriod = noticePeriod;
         this.items = items;
         this.points = points;
-        this.notices = notices;
+        this.inAppNotifications = inAppNotifications;
         this.words = words;
         this.events = events;
         this.currentUser = currentUser;
@@ -192,7 +192,7 @@ public class ConveneSession {
             throw new StateConflict("problem.item-on-agenda");
         }
         auditLog.convened(session);
-        SessionNotifications.put(notices, session, body.name(), "council.session-convened");
+        SessionNotifications.put(inAppNotifications, session, body.name(), "council.session-convened");
         events.publishEvent(new SessionConvened(session.id(), session.body()));
         token.convened(session.id());
         return session.id();

@@ -11,7 +11,7 @@ import org.hito.identity.PersonView;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamChanged;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.InAppNotifications;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
@@ -25,7 +25,7 @@ class DepartedSecretaries {
     private final Bodies bodies;
     private final Initiatives initiatives;
     private final People people;
-    private final Notices notices;
+    private final InAppNotifications inAppNotifications;
 
     DepartedSecretaries(
             SessionTable table,
@@ -34,14 +34,14 @@ class DepartedSecretaries {
             Bodies bodies,
             Initiatives initiatives,
             People people,
-            Notices notices) {
+            InAppNotifications inAppNotifications) {
         this.table = table;
         this.access = access;
         this.token = token;
         this.bodies = bodies;
         this.initiatives = initiatives;
         this.people = people;
-        this.notices = notices;
+        this.inAppNotifications = inAppNotifications;
     }
 
     @EventListener
@@ -71,8 +71,8 @@ class DepartedSecretaries {
             if (lost.test(people.find(id).orElseThrow(), session)) {
                 table.markSecretaryLeft(session.id());
                 token.secretaryLeft(session);
-                notices.put(
-                        List.of(Notices.key("chair", session.body())),
+                inAppNotifications.put(
+                        List.of(InAppNotifications.key("chair", session.body())),
                         "council.session-without-secretary",
                         Map.of("body", bodies.get(session.body()).name(), "path", "/sessions/" + session.id()),
                         null);

@@ -16,7 +16,7 @@ import org.hito.council.session.process.OpenSessionItemForm.Then;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.InAppNotifications;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.core.annotation.Order;
@@ -44,7 +44,7 @@ public class LeaveOutPoint implements InputCommand<PointContext, SessionTextRequ
     private final SessionProcess token;
     private final SessionAuditWriter auditLog;
     private final Bodies bodies;
-    private final Notices notices;
+    private final InAppNotifications inAppNotifications;
     private final ApplicationEventPublisher events;
     private final CommunityCalendar calendar;
 
@@ -56,7 +56,7 @@ public class LeaveOutPoint implements InputCommand<PointContext, SessionTextRequ
             SessionProcess token,
             SessionAuditWriter auditLog,
             Bodies bodies,
-            Notices notices,
+            InAppNotifications inAppNotifications,
             ApplicationEventPublisher events,
             CommunityCalendar calendar) {
         this.access = access;
@@ -66,7 +66,7 @@ public class LeaveOutPoint implements InputCommand<PointContext, SessionTextRequ
         this.token = token;
         this.auditLog = auditLog;
         this.bodies = bodies;
-        this.notices = notices;
+        this.inAppNotifications = inAppNotifications;
         this.events = events;
         this.calendar = calendar;
     }
@@ -142,7 +142,7 @@ public class LeaveOutPoint implements InputCommand<PointContext, SessionTextRequ
         }
         if (!on) {
             writer.revised(id);
-            SessionNotifications.put(notices, session, bodies.get(session.body()).name(), "council.session-agenda-changed");
+            SessionNotifications.put(inAppNotifications, session, bodies.get(session.body()).name(), "council.session-agenda-changed");
             events.publishEvent(new SessionAgendaChanged(id, session.body()));
         }
         return on;

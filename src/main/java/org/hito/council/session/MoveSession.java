@@ -22,7 +22,7 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 import org.hito.platform.web.DateFormatter;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.InAppNotifications;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.core.annotation.Order;
@@ -52,7 +52,7 @@ public class MoveSession implements InputCommand<SessionContext, MoveSessionRequ
     private final AgendaBuilder points;
     private final NoticePeriod noticePeriod;
     private final Bodies bodies;
-    private final Notices notices;
+    private final InAppNotifications inAppNotifications;
     private final DateFormatter dateFormatter;
     private final SessionTexts words;
     private final ApplicationEventPublisher events;
@@ -66,7 +66,7 @@ public class MoveSession implements InputCommand<SessionContext, MoveSessionRequ
             AgendaBuilder points,
             NoticePeriod noticePeriod,
             Bodies bodies,
-            Notices notices,
+            InAppNotifications inAppNotifications,
             DateFormatter dateFormatter,
             SessionTexts words,
             ApplicationEventPublisher events,
@@ -78,7 +78,7 @@ public class MoveSession implements InputCommand<SessionContext, MoveSessionRequ
         this.points = points;
         this.noticePeriod = noticePeriod;
         this.bodies = bodies;
-        this.notices = notices;
+        this.inAppNotifications = inAppNotifications;
         this.dateFormatter = dateFormatter;
         this.words = words;
         this.events = events;
@@ -156,7 +156,7 @@ public class MoveSession implements InputCommand<SessionContext, MoveSessionRequ
             auditLog.moved(before, after, urgency);
         }
         SessionNotifications.put(
-                notices, after, body.name(), rescheduled ? "council.session-moved" : "council.session-relocated");
+                inAppNotifications, after, body.name(), rescheduled ? "council.session-moved" : "council.session-relocated");
         events.publishEvent(
                 rescheduled
                         ? new SessionMoved(id, before.body(), before.planned())

@@ -5,7 +5,7 @@ import java.util.UUID;
 import org.hito.council.round.RoundAdjourned;
 import org.hito.council.round.RoundClosed;
 import org.hito.council.round.RoundLapsed;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.InAppNotifications;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -19,10 +19,10 @@ import org.springframework.transaction.annotation.Transactional;
 @Transactional(propagation = Propagation.MANDATORY)
 public class PhonedVoteNotificationCleanup {
 
-    private final Notices notices;
+    private final InAppNotifications inAppNotifications;
 
-    PhonedVoteNotificationCleanup(Notices notices) {
-        this.notices = notices;
+    PhonedVoteNotificationCleanup(InAppNotifications inAppNotifications) {
+        this.inAppNotifications = inAppNotifications;
     }
 
     @EventListener
@@ -41,6 +41,6 @@ public class PhonedVoteNotificationCleanup {
     }
 
     private void withdraw(UUID round) {
-        notices.withdraw(RecordPhonedVote.TOLD, null, Map.of("path", "/rounds/" + round));
+        inAppNotifications.withdraw(RecordPhonedVote.TOLD, null, Map.of("path", "/rounds/" + round));
     }
 }

@@ -20,7 +20,7 @@ import org.hito.platform.CurrentUser;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.InAppNotifications;
 import org.springframework.beans.factory.ObjectProvider;
 
 /** The submitter recalls a submission on which nobody has voted yet. The team can then correct it and submit it again. */
@@ -44,7 +44,7 @@ public class RecallSubmission
     private final ObjectProvider<Recallable> kinds;
     private final ObsoletePoints points;
     private final Initiatives initiatives;
-    private final Notices notices;
+    private final InAppNotifications inAppNotifications;
     private final CurrentUser currentUser;
 
     RecallSubmission(
@@ -53,14 +53,14 @@ public class RecallSubmission
             ObjectProvider<Recallable> kinds,
             ObsoletePoints points,
             Initiatives initiatives,
-            Notices notices,
+            InAppNotifications inAppNotifications,
             CurrentUser currentUser) {
         this.access = access;
         this.rounds = rounds;
         this.kinds = kinds;
         this.points = points;
         this.initiatives = initiatives;
-        this.notices = notices;
+        this.inAppNotifications = inAppNotifications;
         this.currentUser = currentUser;
     }
 
@@ -99,9 +99,9 @@ public class RecallSubmission
         Item item = round.item();
         rounds.recall(round, kind(item).orElseThrow(), grounds);
         points.remove(item.id(), grounds);
-        notices.put(
+        inAppNotifications.put(
                 Stream.of("chair", "member", "substitute")
-                        .map(role -> Notices.key(role, item.body()))
+                        .map(role -> InAppNotifications.key(role, item.body()))
                         .toList(),
                 "council.submission-recalled",
                 Map.of("title", item.title(), "path", page(submission)),

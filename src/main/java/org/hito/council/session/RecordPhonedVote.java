@@ -26,7 +26,7 @@ import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.InAppNotifications;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,7 +53,7 @@ public class RecordPhonedVote
     private final SessionAccess sessions;
     private final PhonedVotes votes;
     private final CouncilAuditWriter auditLog;
-    private final Notices notices;
+    private final InAppNotifications inAppNotifications;
     private final PhonedVotesOfRound phoned;
 
     RecordPhonedVote(
@@ -61,13 +61,13 @@ public class RecordPhonedVote
             SessionAccess sessions,
             PhonedVotes votes,
             CouncilAuditWriter auditLog,
-            Notices notices,
+            InAppNotifications inAppNotifications,
             PhonedVotesOfRound phoned) {
         this.access = access;
         this.sessions = sessions;
         this.votes = votes;
         this.auditLog = auditLog;
-        this.notices = notices;
+        this.inAppNotifications = inAppNotifications;
         this.phoned = phoned;
     }
 
@@ -122,8 +122,8 @@ public class RecordPhonedVote
         UUID holder = Objects.requireNonNull(seat.holder());
         votes.put(round.id(), new PhonedVote(seatId, holder, vote, grounds, reader.person(), reader.now(), null));
         auditLog.phone(round, seat, TOLD, null);
-        notices.putLatest(
-                Set.of(Notices.key("owner", holder)),
+        inAppNotifications.putLatest(
+                Set.of(InAppNotifications.key("owner", holder)),
                 TOLD,
                 Map.of("title", round.item().title()),
                 "/rounds/" + round.id(),

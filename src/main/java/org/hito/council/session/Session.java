@@ -10,7 +10,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.platform.NotFound;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.InAppNotifications;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -203,9 +203,9 @@ public record Session(
     public List<String> taskAudience() {
         return Stream.of(
                         officers.current(Office.CHAIR)
-                                .map(it -> Notices.key("owner", it))
-                                .orElse(Notices.key("chair", body)),
-                        Notices.key("owner", currentSecretary()))
+                                .map(it -> InAppNotifications.key("owner", it))
+                                .orElse(InAppNotifications.key("chair", body)),
+                        InAppNotifications.key("owner", currentSecretary()))
                 .distinct()
                 .toList();
     }

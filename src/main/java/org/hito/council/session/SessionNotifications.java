@@ -3,19 +3,19 @@ package org.hito.council.session;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.InAppNotifications;
 
 /** Sends and withdraws the in-app notifications about a session to its body's members. */
 final class SessionNotifications {
 
     private SessionNotifications() {}
 
-    static void put(Notices notices, Session session, String body, String event) {
-        notices.putLatest(
+    static void put(InAppNotifications inAppNotifications, Session session, String body, String event) {
+        inAppNotifications.putLatest(
                 List.of(
-                        Notices.key("chair", session.body()),
-                        Notices.key("member", session.body()),
-                        Notices.key("substitute", session.body())),
+                        InAppNotifications.key("chair", session.body()),
+                        InAppNotifications.key("member", session.body()),
+                        InAppNotifications.key("substitute", session.body())),
                 event,
                 Map.of("body", body, "planned", session.planned().toString(), "place", session.place()),
                 path(session.id()),
@@ -23,8 +23,8 @@ final class SessionNotifications {
     }
 
     /** Withdraws the notifications of a session that ends before its scheduled time. */
-    static void withdraw(Notices notices, UUID session) {
-        notices.withdraw(path(session));
+    static void withdraw(InAppNotifications inAppNotifications, UUID session) {
+        inAppNotifications.withdraw(path(session));
     }
 
     private static String path(UUID session) {

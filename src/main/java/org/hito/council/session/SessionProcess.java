@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.workflow.engine.Processes;
-import org.hito.workflow.task.InboxTasks;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.TaskOperations;
+import org.hito.workflow.task.InAppNotifications;
 import org.springframework.stereotype.Component;
 
 /** Advances the {@code council-session} process and its tasks after a session has changed. */
@@ -18,10 +18,10 @@ class SessionProcess {
     static final String PROCESS = "council-session";
 
     private final Processes processes;
-    private final InboxTasks tasks;
+    private final TaskOperations tasks;
     private final SessionTable table;
 
-    SessionProcess(Processes processes, InboxTasks tasks, SessionTable table) {
+    SessionProcess(Processes processes, TaskOperations tasks, SessionTable table) {
         this.processes = processes;
         this.tasks = tasks;
         this.table = table;
@@ -50,27 +50,27 @@ class SessionProcess {
     }
 
     void secretaryLeft(Session session) {
-        address(session.id(), Set.of("UserTask_RecordAttendance"), List.of(Notices.key("chair", session.body())));
+        address(session.id(), Set.of("UserTask_RecordAttendance"), List.of(InAppNotifications.key("chair", session.body())));
     }
 
     private void address(UUID session, Collection<String> elements, List<String> audience) {
         tasks.openAt(PROCESS, elements).stream()
                 .filter(it -> it.businessKey().equals(session.toString()))
-                .forEach(it -> tasks.address(it, audience));
+                .forEach(it -> tasks.changeAudience(it, audience));
     }
 
     void itemSettled(UUID session) {
-        processes.tell("council.item-settled", PROCESS, session.toString(), facts(session));
+        processes.sendMessage("council.item-settled", PROCESS, session.toString(), facts(session));
     }
 
     void cancelled(UUID session) {
-        processes.tell("council.session-cancelled", PROCESS, session.toString(), Map.of());
+        processes.sendMessage("council.session-cancelled", PROCESS, session.toString(), Map.of());
     }
 
     /** Completes the closing task or, if the process waits elsewhere, sends it the closing message. */
     void closed(UUID session) {
         if (!tasks.completeElsewhere(session.toString(), "UserTask_CloseSession", Map.of())) {
-            processes.tell("council.session-closed", PROCESS, session.toString(), Map.of());
+            processes.sendMessage("council.session-closed", PROCESS, session.toString(), Map.of());
         }
     }
 

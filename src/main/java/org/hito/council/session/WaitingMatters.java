@@ -6,7 +6,7 @@ import java.util.UUID;
 import org.hito.council.round.AgendaItems;
 import org.hito.council.round.AgendaItems.Titled;
 import org.hito.form.FormOption;
-import org.hito.workflow.task.TaskForms.Handed;
+import org.hito.workflow.task.TaskForms.PreparedForm;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
@@ -48,7 +48,7 @@ public class WaitingMatters {
     }
 
     /** Limits the field to the oldest matters, and says how many are pending. */
-    public Handed onPage(Handed form, String field) {
+    public PreparedForm onPage(PreparedForm form, String field) {
         int waiting = form.schema().field(field).map(it -> it.options().size()).orElse(0);
         return waiting <= ON_PAGE
                 ? form

@@ -9,13 +9,13 @@ import org.hito.council.session.AgendaProposals;
 import org.hito.council.session.ProposeForAgenda;
 import org.hito.council.session.SessionAccess;
 import org.hito.council.session.SessionStatus;
-import org.hito.workflow.task.AwaitedAct;
-import org.hito.workflow.task.AwaitedActs;
+import org.hito.workflow.task.PendingAction;
+import org.hito.workflow.task.PendingActions;
 import org.springframework.stereotype.Component;
 
 /** Reminds a body's convener of proposed agenda items, for the session that is already convened or for the next one. */
 @Component
-class ProposalsPendingActions implements AwaitedActs {
+class ProposalsPendingActions implements PendingActions {
 
     private final AgendaProposals agendaProposals;
     private final ProposeForAgenda propose;
@@ -33,7 +33,7 @@ class ProposalsPendingActions implements AwaitedActs {
     }
 
     @Override
-    public List<AwaitedAct> mine() {
+    public List<PendingAction> mine() {
         return agendaProposals.bodies().stream()
                 .map(bodies::get)
                 .filter(access::convenes)
@@ -41,11 +41,11 @@ class ProposalsPendingActions implements AwaitedActs {
                 .toList();
     }
 
-    private Optional<AwaitedAct> line(Body body) {
+    private Optional<PendingAction> line(Body body) {
         int proposed = propose.candidates(body.id()).proposed().size();
         return proposed == 0
                 ? Optional.empty()
-                : Optional.of(new AwaitedAct(
+                : Optional.of(new PendingAction(
                         "council.agenda.proposals-awaited",
                         Map.of("body", body.name(), "points", String.valueOf(proposed)),
                         path(body)));

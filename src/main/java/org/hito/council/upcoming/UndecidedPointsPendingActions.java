@@ -9,8 +9,8 @@ import org.hito.council.session.SessionAccess;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
-import org.hito.workflow.task.AwaitedAct;
-import org.hito.workflow.task.AwaitedActs;
+import org.hito.workflow.task.PendingAction;
+import org.hito.workflow.task.PendingActions;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -19,7 +19,7 @@ import org.springframework.stereotype.Component;
  * and that are not being voted on in writing.
  */
 @Component
-class UndecidedPointsPendingActions implements AwaitedActs {
+class UndecidedPointsPendingActions implements PendingActions {
 
     private static final String LEFT =
             """
@@ -51,7 +51,7 @@ class UndecidedPointsPendingActions implements AwaitedActs {
     }
 
     @Override
-    public List<AwaitedAct> mine() {
+    public List<PendingAction> mine() {
         PersonView person = people.current();
         return person.has(Role.SECRETARY)
                 ? jdbc.sql(LEFT).param(person.id()).query(Undecided.class).list().stream()
@@ -60,9 +60,9 @@ class UndecidedPointsPendingActions implements AwaitedActs {
                 : List.of();
     }
 
-    private List<AwaitedAct> line(Body body, int points) {
+    private List<PendingAction> line(Body body, int points) {
         return access.convenes(body)
-                ? List.of(new AwaitedAct(
+                ? List.of(new PendingAction(
                         "council.session.points-awaited",
                         Map.of("body", body.name(), "points", String.valueOf(points)),
                         "/bodies/" + body.id() + "/sessions/new"))

@@ -12,8 +12,8 @@ import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
 import org.hito.council.round.RoundContextLoader;
 import org.hito.platform.CurrentUser;
-import org.hito.workflow.task.AwaitedAct;
-import org.hito.workflow.task.AwaitedActs;
+import org.hito.workflow.task.PendingAction;
+import org.hito.workflow.task.PendingActions;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -22,7 +22,7 @@ import org.springframework.stereotype.Component;
  * again with the current seats.
  */
 @Component
-class VotesWithoutQuorum implements AwaitedActs {
+class VotesWithoutQuorum implements PendingActions {
 
     /** The limit is Hito's own choice: more rounds than a council has open at a time. */
     private static final String OPEN =
@@ -57,7 +57,7 @@ class VotesWithoutQuorum implements AwaitedActs {
     }
 
     @Override
-    public List<AwaitedAct> mine() {
+    public List<PendingAction> mine() {
         Set<UUID> chaired = bodies.chairedBy(currentUser.person());
         return chaired.isEmpty()
                 ? List.of()
@@ -68,7 +68,7 @@ class VotesWithoutQuorum implements AwaitedActs {
                                 .list())
                         .stream()
                         .filter(it -> it.quorumIsOutOfReach() && mayClose(it))
-                        .map(it -> new AwaitedAct(
+                        .map(it -> new PendingAction(
                                 "council.round.without-quorum.awaited",
                                 Map.of("title", titles.say(it.item().title())),
                                 "/rounds/" + it.id()))

@@ -7,7 +7,7 @@ import org.hito.council.condition.ReassignConditions;
 import org.hito.council.round.RecuseDirector;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.DirectorHandover;
-import org.hito.workflow.task.InboxTasks;
+import org.hito.workflow.task.TaskOperations;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -24,10 +24,10 @@ class HandOverInitiative {
 
     private final RecuseDirector recuse;
     private final ReassignConditions conditions;
-    private final InboxTasks tasks;
+    private final TaskOperations tasks;
     private final DirectorHandover direction;
 
-    HandOverInitiative(RecuseDirector recuse, ReassignConditions conditions, InboxTasks tasks, DirectorHandover direction) {
+    HandOverInitiative(RecuseDirector recuse, ReassignConditions conditions, TaskOperations tasks, DirectorHandover direction) {
         this.recuse = recuse;
         this.conditions = conditions;
         this.tasks = tasks;
@@ -55,7 +55,7 @@ class HandOverInitiative {
         UUID from = initiative.directing();
         if (!from.equals(to)) {
             conditions.execute(initiative.id(), from, to);
-            tasks.giveBack(List.of(from), "director", initiative.id());
+            tasks.releaseClaims(List.of(from), "director", initiative.id());
         }
     }
 }

@@ -110,7 +110,7 @@ public class NameDirector implements FormCommand<DirectedInitiative, DirectedIni
     }
 
     @Override
-    public StartFormPage.Around layout(StartFormPage.Around standard, DirectedInitiative subject, Model model) {
+    public StartFormPage.PageLayout layout(StartFormPage.PageLayout standard, DirectedInitiative subject, Model model) {
         return standard.warning(
                 data -> warnings(subject.initiative(), data.path("person").asString("")));
     }

@@ -7,13 +7,13 @@ import java.util.stream.Stream;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.initiative.TeamGaps;
-import org.hito.workflow.task.AwaitedAct;
-import org.hito.workflow.task.AwaitedActs;
+import org.hito.workflow.task.PendingAction;
+import org.hito.workflow.task.PendingActions;
 import org.springframework.stereotype.Component;
 
 /** Lists the teams that an administrator must fix. */
 @Component
-class TeamProblems implements AwaitedActs {
+class TeamProblems implements PendingActions {
 
     private final TeamGaps gaps;
     private final People people;
@@ -24,7 +24,7 @@ class TeamProblems implements AwaitedActs {
     }
 
     @Override
-    public List<AwaitedAct> mine() {
+    public List<PendingAction> mine() {
         if (!people.current().has(Role.ADMINISTRATOR)) {
             return List.of();
         }
@@ -34,8 +34,8 @@ class TeamProblems implements AwaitedActs {
                 .toList();
     }
 
-    private static AwaitedAct line(String key, TeamGaps.Gap gap) {
-        return new AwaitedAct(
+    private static PendingAction line(String key, TeamGaps.Gap gap) {
+        return new PendingAction(
                 key,
                 Map.of("name", gap.name(), "person", Objects.requireNonNullElse(gap.person(), "")),
                 "/initiatives/" + gap.initiative() + "/direction");

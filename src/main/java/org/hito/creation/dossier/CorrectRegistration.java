@@ -20,7 +20,7 @@ import org.hito.platform.CurrentUser;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 import org.hito.workflow.correction.AnswerChanges;
-import org.hito.workflow.correction.CorrectionGrounds;
+import org.hito.workflow.correction.CorrectionReasonField;
 import org.hito.workflow.engine.DeployedForms;
 import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
@@ -49,7 +49,7 @@ class CorrectRegistration {
     private final DeployedForms deployed;
     private final TaskForms forms;
     private final FormSubmission submission;
-    private final CorrectionGrounds reason;
+    private final CorrectionReasonField reason;
     private final TeamOptions options;
     private final Initiatives initiatives;
     private final InitiativeAccess access;
@@ -63,7 +63,7 @@ class CorrectRegistration {
             DeployedForms deployed,
             TaskForms forms,
             FormSubmission submission,
-            CorrectionGrounds reason,
+            CorrectionReasonField reason,
             TeamOptions options,
             Initiatives initiatives,
             InitiativeAccess access,
@@ -90,7 +90,7 @@ class CorrectRegistration {
                 .and(PhaseCorrectionRule.permission(initiative, Phase.MOBILISATION));
     }
 
-    TaskForms.Handed form(Initiative initiative) {
+    TaskForms.PreparedForm form(Initiative initiative) {
         permission(initiative).require();
         return form(initiative, storedRegistration(initiative.id()));
     }
@@ -99,8 +99,8 @@ class CorrectRegistration {
         return registrations.of(initiative).orElseThrow(() -> new NotFound("problem.step-not-found"));
     }
 
-    private TaskForms.Handed form(Initiative initiative, Registrations.StoredRegistration storedRegistration) {
-        return reason.askedIn(forms.again(
+    private TaskForms.PreparedForm form(Initiative initiative, Registrations.StoredRegistration storedRegistration) {
+        return reason.addTo(forms.again(
                         deployed.in(storedRegistration.deployment(), Registrations.FORM),
                         new FormPrefill(null, options.all()),
                         storedRegistration.data(),
@@ -114,22 +114,22 @@ class CorrectRegistration {
         Initiative initiative = initiatives.change(id, it -> it);
         permission(initiative).require();
         Registrations.StoredRegistration before = storedRegistration(id);
-        TaskForms.Handed handed = form(initiative, before);
-        StaleForm.reject(handed, sent, ChangeLog.ofInitiative(id, "initiative.registration-corrected"));
+        TaskForms.PreparedForm preparedForm = form(initiative, before);
+        StaleForm.reject(preparedForm, sent, ChangeLog.ofInitiative(id, "initiative.registration-corrected"));
         ObjectNode accepted =
-                submission.accept(handed.schema(), sent, handed.initial(), id).data();
-        String grounds = CorrectionGrounds.taken(accepted);
-        store(id, before, accepted, grounds, handed);
+                submission.accept(preparedForm.schema(), sent, preparedForm.initial(), id).data();
+        String grounds = CorrectionReasonField.extract(accepted);
+        store(id, before, accepted, grounds, preparedForm);
     }
 
     /** The fields that describe the initiative, with their current values. They can be corrected at any time. */
-    TaskForms.Handed description(Initiative initiative) {
+    TaskForms.PreparedForm description(Initiative initiative) {
         ObjectNode current = json.createObjectNode()
                 .put("name", initiative.name())
                 .put("economicActivity", initiative.economicActivity())
                 .put("activityName", initiative.activityName())
                 .put("territory", initiative.territory());
-        TaskForms.Handed form = forms.again(
+        TaskForms.PreparedForm form = forms.again(
                 deployed.in(storedRegistration(initiative.id()).deployment(), Registrations.FORM),
                 FormPrefill.NONE,
                 current,
@@ -144,7 +144,7 @@ class CorrectRegistration {
     }
 
     private void store(
-            UUID id, Registrations.StoredRegistration before, ObjectNode answers, String grounds, TaskForms.Handed handed) {
+            UUID id, Registrations.StoredRegistration before, ObjectNode answers, String grounds, TaskForms.PreparedForm preparedForm) {
         ObjectNode after = (ObjectNode) json.readTree(answers.toString());
         ObjectNode changes = AnswerChanges.between(before.data(), after);
         if (changes.isEmpty()) {
@@ -171,7 +171,7 @@ class CorrectRegistration {
                 .with("described", after)
                 .with("corrections", before.corrections() + 1)
                 .with("correctedAt", now.toString())
-                .reference(handed.form().reference()));
+                .reference(preparedForm.form().reference()));
     }
 
     private static String text(JsonNode data, String key) {

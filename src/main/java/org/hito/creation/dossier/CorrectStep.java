@@ -65,7 +65,7 @@ class CorrectStep {
         List<FormEntry> steps = dossiers.of(initiative.id(), phase).stream()
                 .map(Dossiers.Step::entry)
                 .toList();
-        Set<String> mine = forms.mine(steps.stream().map(FormEntry::task).toList());
+        Set<String> mine = forms.doableByCurrentUser(steps.stream().map(FormEntry::task).toList());
         Map<String, Permission> leaves = new HashMap<>();
         steps.forEach(it -> leaves.put(it.form(), permission(initiative, phase, it, mine)));
         return leaves;
@@ -76,7 +76,7 @@ class CorrectStep {
                 .unless(!mine.contains(step.task()), () -> new NotAllowed("problem.correction-not-yours"))
                 .and(PhaseCorrectionRule.permission(initiative, phase))
                 .unless(
-                        isOneOfSeveral(step) || !forms.follows(step.form()),
+                        isOneOfSeveral(step) || !forms.supportsCorrection(step.form()),
                         () -> new StateConflict("problem.correction-has-followed"))
                 .unless(
                         step.form().equals(ADVISED) && advised(initiative, phase),
@@ -94,21 +94,21 @@ class CorrectStep {
                 && !consultations.of(initiative.id(), phase).isEmpty();
     }
 
-    TaskForms.Handed form(Initiative initiative, String form) {
-        return forms.handed(found(initiative, form).entry());
+    TaskForms.PreparedForm form(Initiative initiative, String form) {
+        return forms.correctionForm(found(initiative, form).entry());
     }
 
     List<String> warnings(Initiative initiative, String form, ObjectNode sent) {
         FormEntry before = found(initiative, form).entry();
         AnswersCorrected correction =
-                new AnswersCorrected(before, forms.handed(before).schema(), sent, "");
+                new AnswersCorrected(before, forms.correctionForm(before).schema(), sent, "");
         return told.stream().flatMap(it -> it.of(correction).stream()).toList();
     }
 
     private Dossiers.Found found(Initiative initiative, String form) {
         Dossiers.Found found =
                 dossiers.find(initiative.id(), form).orElseThrow(() -> new NotFound("problem.step-not-found"));
-        Set<String> mine = forms.mine(List.of(found.entry().task()));
+        Set<String> mine = forms.doableByCurrentUser(List.of(found.entry().task()));
         permission(initiative, found.phase(), found.entry(), mine).require();
         return found;
     }
@@ -120,7 +120,7 @@ class CorrectStep {
         Dossiers.Found found = found(initiative, form);
         if (FormVersion.sent().isPresent()) {
             StaleForm.reject(
-                    forms.handed(found.entry()),
+                    forms.correctionForm(found.entry()),
                     sent,
                     ChangeLog.ofInitiative(id, "task.corrected").about(form));
         }

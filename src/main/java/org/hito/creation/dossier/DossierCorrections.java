@@ -66,7 +66,7 @@ public class DossierCorrections {
 
     /** Returns the form with its current answers, if the user may correct them now. */
     @Transactional(readOnly = true)
-    public TaskForms.Handed form(UUID id, String form) {
+    public TaskForms.PreparedForm form(UUID id, String form) {
         Initiative initiative = access.atWork(id);
         return form.equals(Registrations.FORM) ? registration.form(initiative) : steps.form(initiative, form);
     }

@@ -78,7 +78,7 @@ class InitiativeCorrections implements Correctable<Initiative> {
     }
 
     @Override
-    public TaskForms.Handed form(Initiative initiative) {
+    public TaskForms.PreparedForm form(Initiative initiative) {
         return registration.description(initiative);
     }
 

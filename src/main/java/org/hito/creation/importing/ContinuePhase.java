@@ -162,7 +162,7 @@ public class ContinuePhase implements FormCommand<InitiativeImportContext, Initi
         String process = PhaseModels.process(Objects.requireNonNull(initiativeImport.phase()));
         ObjectNode shown = input.data().deepCopy();
         shown.remove(LAST_STEP);
-        entries.bring(id, process, input.form().form(), shown, currentUser.person(), clock.instant());
+        entries.addImported(id, process, input.form().form(), shown, currentUser.person(), clock.instant());
         auditLog.record(AuditEntry.of(AuditStream.initiative(id), EVENT)
                 .with("study", study.study())
                 .with("day", study.finishedOn().toString())

@@ -14,7 +14,7 @@ import org.hito.council.round.RoundClosed;
 import org.hito.council.rule.Outcome;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamRole;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.InAppNotifications;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -27,15 +27,15 @@ class ImportDecisionListener {
     private final InitiativeImportTable arrivals;
     private final SupersededDecisions supersededDecisions;
     private final Initiatives initiatives;
-    private final Notices notices;
+    private final InAppNotifications inAppNotifications;
     private final AuditLog auditLog;
 
     ImportDecisionListener(
-            InitiativeImportTable arrivals, SupersededDecisions supersededDecisions, Initiatives initiatives, Notices notices, AuditLog auditLog) {
+            InitiativeImportTable arrivals, SupersededDecisions supersededDecisions, Initiatives initiatives, InAppNotifications inAppNotifications, AuditLog auditLog) {
         this.arrivals = arrivals;
         this.supersededDecisions = supersededDecisions;
         this.initiatives = initiatives;
-        this.notices = notices;
+        this.inAppNotifications = inAppNotifications;
         this.auditLog = auditLog;
     }
 
@@ -64,8 +64,8 @@ class ImportDecisionListener {
         UUID id = initiativeImport.initiative();
         String event = "initiative.arrival-" + now.name().toLowerCase(Locale.ROOT);
         auditLog.record(AuditEntry.of(AuditStream.initiative(id), event));
-        notices.put(
-                List.of(Notices.key(TeamRole.DIRECTOR.modelName(), id)),
+        inAppNotifications.put(
+                List.of(InAppNotifications.key(TeamRole.DIRECTOR.modelName(), id)),
                 event,
                 Map.of("name", initiatives.get(id).name(), "path", "/initiatives/" + id + "/arrival"),
                 id);

@@ -126,7 +126,7 @@ public class ImportInitiativeCommand implements FormCommand<None, Initiative> {
     }
 
     @Override
-    public StartFormPage.Around layout(StartFormPage.Around standard, None none, Model model) {
+    public StartFormPage.PageLayout layout(StartFormPage.PageLayout standard, None none, Model model) {
         model.addAttribute("before", "creation/arrival-file :: offer");
         return standard.warning(known::warnings);
     }
@@ -142,7 +142,7 @@ public class ImportInitiativeCommand implements FormCommand<None, Initiative> {
     }
 
     /** The errors that these answers would be rejected with. Changes nothing. */
-    public List<FieldError> errors(TaskForms.Handed form, ObjectNode answers) {
+    public List<FieldError> errors(TaskForms.PreparedForm form, ObjectNode answers) {
         try {
             submission.accept(form.schema(), answers, form.initial(), null, this::validate);
             return List.of();

@@ -170,7 +170,7 @@ class InitiativeDataImporter {
     private void saveAnswers(UUID initiative, String form, String list, JsonNode rows) {
         ObjectNode answers = json.createObjectNode();
         answers.set(list, rows);
-        entries.bring(initiative, forms.latest(form), answers, currentUser.person(), clock.instant());
+        entries.addImported(initiative, forms.latest(form), answers, currentUser.person(), clock.instant());
     }
 
     /** Builds the registration answers that the initiative would have had. */

@@ -18,7 +18,7 @@ import org.hito.initiative.Team;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.ActingUser;
 import org.hito.platform.CurrentUser;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.InAppNotifications;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -40,7 +40,7 @@ class WorkbookDecisionListener {
     private final SupersededDecisions supersededDecisions;
     private final Initiatives initiatives;
     private final Team team;
-    private final Notices notices;
+    private final InAppNotifications inAppNotifications;
     private final CurrentUser currentUser;
     private final AuditLog auditLog;
 
@@ -51,7 +51,7 @@ class WorkbookDecisionListener {
             SupersededDecisions supersededDecisions,
             Initiatives initiatives,
             Team team,
-            Notices notices,
+            InAppNotifications inAppNotifications,
             CurrentUser currentUser,
             AuditLog auditLog) {
         this.imports = imports;
@@ -60,7 +60,7 @@ class WorkbookDecisionListener {
         this.supersededDecisions = supersededDecisions;
         this.initiatives = initiatives;
         this.team = team;
-        this.notices = notices;
+        this.inAppNotifications = inAppNotifications;
         this.currentUser = currentUser;
         this.auditLog = auditLog;
     }
@@ -114,8 +114,8 @@ class WorkbookDecisionListener {
         UUID id = past.initiative();
         auditLog.record(AuditEntry.of(AuditStream.initiative(id), event)
                 .with("batch", past.batch().toString()));
-        notices.put(
-                List.of(Notices.key(TeamRole.DIRECTOR.modelName(), id)),
+        inAppNotifications.put(
+                List.of(InAppNotifications.key(TeamRole.DIRECTOR.modelName(), id)),
                 event,
                 Map.of("name", initiatives.get(id).name(), "path", "/initiatives/" + id + "/arrival"),
                 id);

@@ -98,7 +98,7 @@ public class ReopenMilestone {
     public void on(InitiativeWithdrawn event) {
         for (Reopening reopening : reopenings.open(event.initiative())) {
             reopenings.ended(reopening.condition(), clock.instant());
-            processes.tell(
+            processes.sendMessage(
                     "initiative.withdrawn",
                     PhaseModels.REOPENING,
                     reopening.condition().toString(),

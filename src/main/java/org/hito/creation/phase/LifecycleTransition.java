@@ -40,6 +40,6 @@ public class LifecycleTransition {
 
     /** Sends a message to the lifecycle process; call it last. */
     public void move(UUID initiative, String message) {
-        processes.tell(message, PhaseModels.LIFECYCLE, initiative.toString(), Map.of());
+        processes.sendMessage(message, PhaseModels.LIFECYCLE, initiative.toString(), Map.of());
     }
 }

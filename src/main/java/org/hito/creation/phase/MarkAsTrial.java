@@ -15,7 +15,7 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.InAppNotifications;
 
 /** The director marks an initiative as a trial. It is closed and leaves the reports, and its council is notified. */
 @CommandRoute(
@@ -29,12 +29,12 @@ public class MarkAsTrial implements InputCommand<Initiative, ReasonRequest, None
 
     private final Exclusions exclusions;
     private final InitiativeAccess access;
-    private final Notices notices;
+    private final InAppNotifications inAppNotifications;
 
-    MarkAsTrial(Exclusions exclusions, InitiativeAccess access, Notices notices) {
+    MarkAsTrial(Exclusions exclusions, InitiativeAccess access, InAppNotifications inAppNotifications) {
         this.exclusions = exclusions;
         this.access = access;
-        this.notices = notices;
+        this.inAppNotifications = inAppNotifications;
     }
 
     @Override
@@ -58,8 +58,8 @@ public class MarkAsTrial implements InputCommand<Initiative, ReasonRequest, None
         exclusions.markAsTrial(initiative.id(), grounds);
         UUID council = initiative.body();
         if (council != null) {
-            notices.put(
-                    List.of(Notices.key("chair", council), Notices.key("member", council)),
+            inAppNotifications.put(
+                    List.of(InAppNotifications.key("chair", council), InAppNotifications.key("member", council)),
                     ExclusionRecords.TRIAL,
                     Map.of("name", initiative.name()),
                     initiative.id());

@@ -12,7 +12,7 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Phase;
 import org.hito.initiative.TeamRole;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.InAppNotifications;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -22,17 +22,17 @@ import org.springframework.transaction.annotation.Transactional;
 @Component
 public class NotifyDelay {
 
-    /** The notification is withdrawn when the milestone is replanned, submitted or reached; see {@link Notices#withdraw}. */
+    /** The notification is withdrawn when the milestone is replanned, submitted or reached; see {@link InAppNotifications#withdraw}. */
     static final String EVENT = "initiative.delayed";
 
     private final Initiatives initiatives;
-    private final Notices notices;
+    private final InAppNotifications inAppNotifications;
     private final JdbcClient jdbc;
     private final AuditLog auditLog;
 
-    NotifyDelay(Initiatives initiatives, Notices notices, JdbcClient jdbc, AuditLog auditLog) {
+    NotifyDelay(Initiatives initiatives, InAppNotifications inAppNotifications, JdbcClient jdbc, AuditLog auditLog) {
         this.initiatives = initiatives;
-        this.notices = notices;
+        this.inAppNotifications = inAppNotifications;
         this.jdbc = jdbc;
         this.auditLog = auditLog;
     }
@@ -44,11 +44,11 @@ public class NotifyDelay {
         if (!first(id, phase, planned)) {
             return;
         }
-        List<String> readers = new ArrayList<>(List.of(Notices.key(TeamRole.DIRECTOR.modelName(), id)));
+        List<String> readers = new ArrayList<>(List.of(InAppNotifications.key(TeamRole.DIRECTOR.modelName(), id)));
         if (initiative.body() != null) {
-            readers.add(Notices.key("chair", initiative.body()));
+            readers.add(InAppNotifications.key("chair", initiative.body()));
         }
-        notices.put(
+        inAppNotifications.put(
                 readers,
                 EVENT,
                 Map.of("name", initiative.name(), "milestone", phase.milestone(), "planned", planned.toString()),
@@ -61,7 +61,7 @@ public class NotifyDelay {
     /** Withdraws the notification, because the milestone was submitted or turns out to have been reached earlier. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void submitted(UUID id, Phase phase) {
-        notices.withdraw(EVENT, id, Map.of("milestone", phase.milestone()));
+        inAppNotifications.withdraw(EVENT, id, Map.of("milestone", phase.milestone()));
     }
 
     private boolean first(UUID initiative, Phase phase, LocalDate planned) {

@@ -8,7 +8,7 @@ import org.hito.audit.AuditEntry;
 import org.hito.initiative.InitiativeClosed;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Phase;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.InAppNotifications;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
 
@@ -17,19 +17,19 @@ import org.springframework.stereotype.Component;
 public class PhaseEndRecorder {
 
     private final Initiatives initiatives;
-    private final Notices notices;
+    private final InAppNotifications inAppNotifications;
     private final AuditLog auditLog;
     private final ApplicationEventPublisher events;
 
-    PhaseEndRecorder(Initiatives initiatives, Notices notices, AuditLog auditLog, ApplicationEventPublisher events) {
+    PhaseEndRecorder(Initiatives initiatives, InAppNotifications inAppNotifications, AuditLog auditLog, ApplicationEventPublisher events) {
         this.initiatives = initiatives;
-        this.notices = notices;
+        this.inAppNotifications = inAppNotifications;
         this.auditLog = auditLog;
         this.events = events;
     }
 
     public void left(UUID initiative, Phase phase) {
-        notices.withdraw(NotifyDelay.EVENT, initiative, Map.of("milestone", phase.milestone()));
+        inAppNotifications.withdraw(NotifyDelay.EVENT, initiative, Map.of("milestone", phase.milestone()));
         auditLog.record(AuditEntry.of(AuditStream.initiative(initiative), "initiative.phase-left")
                 .with("phase", phase.name()));
     }

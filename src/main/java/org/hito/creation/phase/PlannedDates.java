@@ -7,7 +7,7 @@ import org.hito.initiative.Initiatives;
 import org.hito.initiative.Phase;
 import org.hito.platform.CommunityCalendar;
 import org.hito.workflow.engine.Processes;
-import org.hito.workflow.task.InboxTasks;
+import org.hito.workflow.task.TaskOperations;
 import org.springframework.stereotype.Component;
 
 /** Supplies the planned end of each phase, and moves the due dates and reminders that depend on it. */
@@ -19,9 +19,9 @@ public class PlannedDates {
     private final Initiatives initiatives;
     private final CommunityCalendar calendar;
     private final Processes processes;
-    private final InboxTasks tasks;
+    private final TaskOperations tasks;
 
-    PlannedDates(Initiatives initiatives, CommunityCalendar calendar, Processes processes, InboxTasks tasks) {
+    PlannedDates(Initiatives initiatives, CommunityCalendar calendar, Processes processes, TaskOperations tasks) {
         this.initiatives = initiatives;
         this.calendar = calendar;
         this.processes = processes;

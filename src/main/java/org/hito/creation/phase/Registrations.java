@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.workflow.engine.DeployedForms.DeployedForm;
-import org.hito.workflow.prefill.GivenAnswers;
+import org.hito.workflow.prefill.FormAnswerSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -14,7 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Stores the answers of an initiative's registration form. */
 @Component
-public class Registrations implements GivenAnswers {
+public class Registrations implements FormAnswerSource {
 
     public static final String FORM = "register-initiative";
 

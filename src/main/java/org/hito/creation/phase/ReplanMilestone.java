@@ -32,7 +32,7 @@ import org.hito.initiative.TeamRole;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.Permission;
 import org.hito.platform.WorkingDays;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.InAppNotifications;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -55,7 +55,7 @@ public class ReplanMilestone implements InputCommand<Initiative, ReplanMilestone
     private final PlannedDates plannedDates;
     private final MilestoneDateValidator dates;
     private final PlanChanges changes;
-    private final Notices notices;
+    private final InAppNotifications inAppNotifications;
     private final WorkingDays calendar;
     private final CurrentUser currentUser;
     private final AuditLog auditLog;
@@ -68,7 +68,7 @@ public class ReplanMilestone implements InputCommand<Initiative, ReplanMilestone
             PlannedDates plannedDates,
             MilestoneDateValidator dates,
             PlanChanges changes,
-            Notices notices,
+            InAppNotifications inAppNotifications,
             WorkingDays calendar,
             CurrentUser currentUser,
             AuditLog auditLog,
@@ -79,7 +79,7 @@ public class ReplanMilestone implements InputCommand<Initiative, ReplanMilestone
         this.plannedDates = plannedDates;
         this.dates = dates;
         this.changes = changes;
-        this.notices = notices;
+        this.inAppNotifications = inAppNotifications;
         this.calendar = calendar;
         this.currentUser = currentUser;
         this.auditLog = auditLog;
@@ -168,7 +168,7 @@ public class ReplanMilestone implements InputCommand<Initiative, ReplanMilestone
     private void applyMove(UUID id, Move move) {
         changes.store(id, move, currentUser.get().person(), clock.instant());
         plannedDates.reschedule(id, move.phase(), move.to());
-        notices.withdraw(NotifyDelay.EVENT, id, Map.of("milestone", move.phase().milestone()));
+        inAppNotifications.withdraw(NotifyDelay.EVENT, id, Map.of("milestone", move.phase().milestone()));
     }
 
     private List<Move> move(Initiative initiative, NewDate wanted) {

@@ -2,7 +2,7 @@ package org.hito.creation.phase;
 
 import java.util.UUID;
 import org.hito.workflow.engine.Processes;
-import org.hito.workflow.task.InboxTasks;
+import org.hito.workflow.task.TaskOperations;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -12,10 +12,10 @@ import org.springframework.transaction.annotation.Transactional;
 public class SuspendWork {
 
     private final Processes processes;
-    private final InboxTasks tasks;
+    private final TaskOperations tasks;
     private final Reopenings reopenings;
 
-    SuspendWork(Processes processes, InboxTasks tasks, Reopenings reopenings) {
+    SuspendWork(Processes processes, TaskOperations tasks, Reopenings reopenings) {
         this.processes = processes;
         this.reopenings = reopenings;
         this.tasks = tasks;

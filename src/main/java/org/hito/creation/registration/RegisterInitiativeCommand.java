@@ -161,7 +161,7 @@ public class RegisterInitiativeCommand
     }
 
     @Override
-    public StartFormPage.Around layout(StartFormPage.Around standard, Origin origin, Model model) {
+    public StartFormPage.PageLayout layout(StartFormPage.PageLayout standard, Origin origin, Model model) {
         model.addAttribute("before", "creation/arrival-file :: existing");
         return standard;
     }

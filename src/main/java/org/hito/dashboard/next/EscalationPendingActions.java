@@ -11,8 +11,8 @@ import org.hito.dashboard.next.Escalations.Escalation;
 import org.hito.dashboard.next.Escalations.EscalationLevel;
 import org.hito.dashboard.next.OpenItemFinder.OpenItem;
 import org.hito.platform.CommunityCalendar;
-import org.hito.workflow.task.AwaitedAct;
-import org.hito.workflow.task.AwaitedActs;
+import org.hito.workflow.task.PendingAction;
+import org.hito.workflow.task.PendingActions;
 import org.springframework.stereotype.Component;
 
 /**
@@ -20,7 +20,7 @@ import org.springframework.stereotype.Component;
  * deadlines.
  */
 @Component
-class EscalationPendingActions implements AwaitedActs {
+class EscalationPendingActions implements PendingActions {
 
     private final Escalations escalations;
     private final Bodies bodies;
@@ -37,13 +37,13 @@ class EscalationPendingActions implements AwaitedActs {
     }
 
     @Override
-    public List<AwaitedAct> mine() {
-        Map<UUID, AwaitedAct> mine = new LinkedHashMap<>();
+    public List<PendingAction> mine() {
+        Map<UUID, PendingAction> mine = new LinkedHashMap<>();
         escalations.mine().forEach(it -> mine.putIfAbsent(it.left().id(), line(it)));
         return List.copyOf(mine.values());
     }
 
-    private AwaitedAct line(Escalation escalation) {
+    private PendingAction line(Escalation escalation) {
         OpenItem openItem = escalation.left();
         Map<String, String> args = new LinkedHashMap<>();
         args.put("since", calendar.dayOf(openItem.since()).toString());
@@ -51,7 +51,7 @@ class EscalationPendingActions implements AwaitedActs {
         if (escalation.rung() == EscalationLevel.ADMINISTRATOR) {
             // Administrators see neither matters nor projects, but they can make sure that a person is responsible.
             args.put("title", openItem.body() == null ? "" : bodies.get(openItem.body()).name());
-            return new AwaitedAct(
+            return new PendingAction(
                     "portfolio.left." + (openItem.body() == null ? "ADMINISTRATOR" : "ADMINISTRATOR.body"),
                     args,
                     openItem.body() == null ? "/initiatives" : "/bodies/" + openItem.body());
@@ -62,7 +62,7 @@ class EscalationPendingActions implements AwaitedActs {
             args.put("earliest", notice.firstDay(bodies.get(openItem.body()).rule()).toString());
         }
         boolean late = escalation.until() != null && calendar.past(escalation.until());
-        return new AwaitedAct(
+        return new PendingAction(
                 "portfolio.left." + escalation.rung() + (openItem.noQuorum() ? ".no-quorum" : "") + (late ? ".late" : ""),
                 args,
                 path(openItem));

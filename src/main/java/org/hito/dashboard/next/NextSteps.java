@@ -20,12 +20,12 @@ import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.PageLimit;
-import org.hito.workflow.task.InboxTasks;
+import org.hito.workflow.task.TaskOperations;
 import org.hito.workflow.task.MyTasks;
 import org.hito.workflow.task.TaskNames;
 import org.hito.workflow.task.TaskRow;
-import org.hito.workflow.task.TaskThings;
-import org.hito.workflow.task.TaskThings.Thing;
+import org.hito.workflow.task.TaskCaptions;
+import org.hito.workflow.task.TaskCaptions.TaskCaption;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -57,24 +57,24 @@ public class NextSteps {
             @Nullable TaskRow task) {}
 
     private final RoundList rounds;
-    private final InboxTasks tasks;
+    private final TaskOperations tasks;
     private final MyTasks myTasks;
     private final TaskAssigneeFinder taskAssigneeFinder;
     private final People people;
     private final TaskNames names;
-    private final TaskThings things;
+    private final TaskCaptions things;
     private final Escalations escalations;
     private final CommunityCalendar calendar;
     private final OpenStepLabels labels;
 
     NextSteps(
             RoundList rounds,
-            InboxTasks tasks,
+            TaskOperations tasks,
             MyTasks myTasks,
             TaskAssigneeFinder taskAssigneeFinder,
             People people,
             TaskNames names,
-            TaskThings things,
+            TaskCaptions things,
             Escalations escalations,
             CommunityCalendar calendar,
             OpenStepLabels labels) {
@@ -93,7 +93,7 @@ public class NextSteps {
     /** @param rounds the initiative's rounds, for the steps that are ballots */
     public List<NextStep> of(UUID initiative, List<Round> rounds) {
         return Stream.concat(
-                        of(initiative, rounds, row -> true, Thing::saidInInitiative).stream(),
+                        of(initiative, rounds, row -> true, TaskCaption::textInInitiative).stream(),
                         stepsWithoutTask(initiative, it -> true).stream())
                 .toList();
     }
@@ -127,7 +127,7 @@ public class NextSteps {
                 rounds.page(new RoundList.Filter(initiative, null, RoundStatus.OPEN), null, PageLimit.MAX)
                         .items(),
                 row -> project.equals(row.project()),
-                Thing::saidInProject);
+                TaskCaption::textInProject);
         return steps.isEmpty()
                 ? stepsWithoutTask(
                         initiative,
@@ -137,7 +137,7 @@ public class NextSteps {
     }
 
     private List<NextStep> of(
-            UUID initiative, List<Round> rounds, Predicate<TaskRow> asked, Function<Thing, String> said) {
+            UUID initiative, List<Round> rounds, Predicate<TaskRow> asked, Function<TaskCaption, String> said) {
         Map<String, List<TaskRow>> grouped = new LinkedHashMap<>();
         for (TaskRow row : tasks.openIn(initiative)) {
             if (asked.test(row)) {
@@ -152,7 +152,7 @@ public class NextSteps {
                 taskAssigneeFinder.of(grouped.values().stream().flatMap(List::stream).toList());
         Map<UUID, PersonView> names =
                 people.all(who.values().stream().flatMap(Set::stream).collect(Collectors.toSet()));
-        Map<String, Thing> about =
+        Map<String, TaskCaption> about =
                 things.of(grouped.values().stream().map(rows -> rows.get(0)).toList());
         return grouped.values().stream()
                 .map(rows -> step(

@@ -16,7 +16,7 @@ import org.hito.dashboard.timeline.Timeline;
 import org.hito.initiative.InitiativeList;
 import org.hito.platform.CommunityCalendar;
 import org.hito.project.register.ProjectList;
-import org.hito.workflow.task.InboxTasks;
+import org.hito.workflow.task.TaskOperations;
 import org.hito.workflow.task.TaskRow;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -42,7 +42,7 @@ public class PendingDecisions {
     private static final Set<String> GATE_FORMS = Set.of("decide-gate", "decide-unmet");
 
     private final UndecidedItems items;
-    private final InboxTasks tasks;
+    private final TaskOperations tasks;
     private final ProjectList projects;
     private final ItemTitles titles;
     private final CommunityCalendar calendar;
@@ -50,7 +50,7 @@ public class PendingDecisions {
 
     PendingDecisions(
             UndecidedItems items,
-            InboxTasks tasks,
+            TaskOperations tasks,
             ProjectList projects,
             ItemTitles titles,
             CommunityCalendar calendar,

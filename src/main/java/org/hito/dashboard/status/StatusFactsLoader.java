@@ -23,7 +23,7 @@ import org.hito.project.register.RunningProject;
 import org.hito.project.register.RunningProjects;
 import org.hito.results.reading.RatedIndicator;
 import org.hito.results.reading.RateIndicators;
-import org.hito.workflow.task.InboxTasks;
+import org.hito.workflow.task.TaskOperations;
 import org.springframework.stereotype.Component;
 
 /** Loads the facts of any number of initiatives, with one statement per kind of record. */
@@ -34,7 +34,7 @@ class StatusFactsLoader {
     private final RateIndicators indicators;
     private final FundingSummaries funding;
     private final RunningProjects projects;
-    private final InboxTasks tasks;
+    private final TaskOperations tasks;
     private final CommunityCalendar calendar;
     private final StalledVotes votes;
     private final Escalations escalations;
@@ -45,7 +45,7 @@ class StatusFactsLoader {
             RateIndicators indicators,
             FundingSummaries funding,
             RunningProjects projects,
-            InboxTasks tasks,
+            TaskOperations tasks,
             CommunityCalendar calendar,
             StalledVotes votes,
             Escalations escalations,

@@ -24,7 +24,7 @@ import org.hito.project.register.ProjectSummary;
 import org.hito.project.register.RunningProject;
 import org.hito.project.register.RunningProjects;
 import org.hito.workflow.engine.Decisions;
-import org.hito.workflow.task.InboxTasks;
+import org.hito.workflow.task.TaskOperations;
 import org.hito.workflow.task.TaskRow;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -52,7 +52,7 @@ public class StatusMarks {
     private final Decisions decisions;
     private final CommunityCalendar calendar;
     private final RunningProjects projects;
-    private final InboxTasks inbox;
+    private final TaskOperations taskList;
     private final Initiatives initiatives;
     private final InitiativeAccess access;
     private final StatusTexts texts;
@@ -61,14 +61,14 @@ public class StatusMarks {
             Decisions decisions,
             CommunityCalendar calendar,
             RunningProjects projects,
-            InboxTasks inbox,
+            TaskOperations taskList,
             Initiatives initiatives,
             InitiativeAccess access,
             StatusTexts texts) {
         this.decisions = decisions;
         this.calendar = calendar;
         this.projects = projects;
-        this.inbox = inbox;
+        this.taskList = taskList;
         this.initiatives = initiatives;
         this.access = access;
         this.texts = texts;
@@ -115,7 +115,7 @@ public class StatusMarks {
             return Map.of();
         }
         Set<UUID> owners = running.stream().map(RunningProject::initiative).collect(Collectors.toSet());
-        List<OverdueTask> tasks = OverdueTask.among(inbox.openInProjects(ids), calendar);
+        List<OverdueTask> tasks = OverdueTask.among(taskList.openInProjects(ids), calendar);
         Thresholds thresholds = new Thresholds(decisions);
         SingletonSupplier<Map<UUID, Sight>> sights = SingletonSupplier.of(() -> access.sights(initiatives.all(owners)));
         Map<UUID, Mark> marks = new HashMap<>();

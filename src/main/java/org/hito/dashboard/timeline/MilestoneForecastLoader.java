@@ -73,14 +73,14 @@ class MilestoneForecastLoader {
                 open.stream().filter(it -> it.process().equals(model)).toList();
         int left = inPhase.stream()
                 .mapToInt(it ->
-                        models.ordinaryWay(it.processDefinition(), it.element()).size())
+                        models.defaultPath(it.processDefinition(), it.element()).size())
                 .max()
                 .orElse(0);
         int all = inPhase.stream()
                 .map(TaskRow::processDefinition)
                 .findFirst()
                 .or(() -> models.latestId(model))
-                .map(it -> models.ordinaryWay(it, null).size())
+                .map(it -> models.defaultPath(it, null).size())
                 .orElse(0);
         return new Progress(left, all, last, meets);
     }

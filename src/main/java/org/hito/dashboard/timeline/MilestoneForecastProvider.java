@@ -16,7 +16,7 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeList;
 import org.hito.initiative.InitiativeList.Row;
 import org.hito.platform.PageLimit;
-import org.hito.workflow.task.InboxTasks;
+import org.hito.workflow.task.TaskOperations;
 import org.springframework.stereotype.Component;
 
 /** Provides the timeline's forecast date to the page on which an initiative's plan is changed. */
@@ -24,13 +24,13 @@ import org.springframework.stereotype.Component;
 class MilestoneForecastProvider implements ExpectedMilestoneDate {
 
     private final InitiativeList list;
-    private final InboxTasks tasks;
+    private final TaskOperations tasks;
     private final RoundList rounds;
     private final NextSessions sessions;
     private final MilestoneForecastLoader reckon;
 
     MilestoneForecastProvider(
-            InitiativeList list, InboxTasks tasks, RoundList rounds, NextSessions sessions, MilestoneForecastLoader reckon) {
+            InitiativeList list, TaskOperations tasks, RoundList rounds, NextSessions sessions, MilestoneForecastLoader reckon) {
         this.list = list;
         this.tasks = tasks;
         this.rounds = rounds;

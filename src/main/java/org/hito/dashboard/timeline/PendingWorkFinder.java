@@ -26,8 +26,8 @@ import org.hito.identity.Role;
 import org.hito.platform.CommunityCalendar;
 import org.hito.workflow.task.TaskNames;
 import org.hito.workflow.task.TaskRow;
-import org.hito.workflow.task.TaskThings;
-import org.hito.workflow.task.TaskThings.Thing;
+import org.hito.workflow.task.TaskCaptions;
+import org.hito.workflow.task.TaskCaptions.TaskCaption;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -41,7 +41,7 @@ class PendingWorkFinder {
     private record Found(@Nullable UUID initiative, Set<UUID> people, PendingWorkItem waiting) {}
 
     private final TaskNames names;
-    private final TaskThings things;
+    private final TaskCaptions things;
     private final TaskAssigneeFinder taskAssigneeFinder;
     private final Escalations escalations;
     private final ItemTitles titles;
@@ -51,7 +51,7 @@ class PendingWorkFinder {
 
     PendingWorkFinder(
             TaskNames names,
-            TaskThings things,
+            TaskCaptions things,
             TaskAssigneeFinder taskAssigneeFinder,
             Escalations escalations,
             ItemTitles titles,
@@ -122,7 +122,7 @@ class PendingWorkFinder {
     }
 
     private List<Found> ofTasks(List<List<TaskRow>> together) {
-        Map<String, Thing> about =
+        Map<String, TaskCaption> about =
                 things.of(together.stream().map(rows -> rows.get(0)).toList());
         Map<String, Set<UUID>> who =
                 taskAssigneeFinder.of(together.stream().flatMap(List::stream).toList());
@@ -138,9 +138,9 @@ class PendingWorkFinder {
                 .toList();
     }
 
-    private PendingWorkItem waiting(TaskRow row, Thing about) {
+    private PendingWorkItem waiting(TaskRow row, TaskCaption about) {
         return new PendingWorkItem(
-                label(names.of(row), titles.say(about.saidInInitiative())),
+                label(names.of(row), titles.say(about.textInInitiative())),
                 List.of(),
                 row.created(),
                 row.held() ? null : row.due());

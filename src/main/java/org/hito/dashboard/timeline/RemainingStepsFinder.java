@@ -55,7 +55,7 @@ class RemainingStepsFinder {
     Optional<RemainingSteps> of(List<TaskRow> open, Set<String> mine) {
         Set<String> ahead = new LinkedHashSet<>();
         open.stream()
-                .map(it -> models.ordinaryWay(it.processDefinition(), it.element()))
+                .map(it -> models.defaultPath(it.processDefinition(), it.element()))
                 .sorted(Comparator.<List<String>>comparingInt(List::size).reversed())
                 .forEach(ahead::addAll);
         return ahead.stream().filter(SUBMIT::contains).findFirst().map(last -> new RemainingSteps(last, missingSteps(open, mine, ahead)));

@@ -29,7 +29,7 @@ import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Team;
 import org.hito.platform.PageOf;
-import org.hito.workflow.task.InboxTasks;
+import org.hito.workflow.task.TaskOperations;
 import org.hito.workflow.task.TaskRow;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -68,7 +68,7 @@ public class Timeline {
     private final MilestoneForecastLoader reckon;
     private final PendingWorkFinder pendingWorkFinder;
     private final InitiativeHealth health;
-    private final InboxTasks tasks;
+    private final TaskOperations tasks;
     private final RoundList rounds;
     private final Initiatives register;
     private final Bodies bodies;
@@ -82,7 +82,7 @@ public class Timeline {
             MilestoneForecastLoader reckon,
             PendingWorkFinder pendingWorkFinder,
             InitiativeHealth health,
-            InboxTasks tasks,
+            TaskOperations tasks,
             RoundList rounds,
             Initiatives register,
             Bodies bodies,

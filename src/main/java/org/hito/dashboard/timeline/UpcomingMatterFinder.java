@@ -25,7 +25,7 @@ import org.hito.project.register.ProjectList;
 import org.hito.project.register.ProjectSummary;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.indicator.Indicators;
-import org.hito.workflow.task.InboxTasks;
+import org.hito.workflow.task.TaskOperations;
 import org.hito.workflow.task.MyTasks;
 import org.hito.workflow.task.TaskNames;
 import org.hito.workflow.task.TaskRow;
@@ -46,7 +46,7 @@ class UpcomingMatterFinder {
 
     private static final String YEAR = "operating-year";
 
-    private final InboxTasks tasks;
+    private final TaskOperations tasks;
     private final MyTasks myTasks;
     private final TaskNames names;
     private final RemainingStepsFinder ways;
@@ -58,7 +58,7 @@ class UpcomingMatterFinder {
     private final MessageSource messages;
 
     UpcomingMatterFinder(
-            InboxTasks tasks,
+            TaskOperations tasks,
             MyTasks myTasks,
             TaskNames names,
             RemainingStepsFinder ways,

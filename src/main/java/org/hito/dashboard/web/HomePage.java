@@ -10,7 +10,7 @@ import org.hito.identity.ForgottenPassword;
 import org.hito.identity.Role;
 import org.hito.identity.community.SetupChecklist;
 import org.hito.initiative.InitiativeList;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.InAppNotifications;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -95,8 +95,8 @@ class HomePage {
     }
 
     /** The delay of an initiative is shown with its status; the notification stays in the task list. */
-    private static boolean isShownInSummary(Notices.Notice notice, List<InitiativeRows.Line> shown) {
-        return notice.event().equals(DELAY)
-                && shown.stream().anyMatch(it -> it.row().id().equals(notice.initiative()));
+    private static boolean isShownInSummary(InAppNotifications.InAppNotification inAppNotification, List<InitiativeRows.Line> shown) {
+        return inAppNotification.event().equals(DELAY)
+                && shown.stream().anyMatch(it -> it.row().id().equals(inAppNotification.initiative()));
     }
 }

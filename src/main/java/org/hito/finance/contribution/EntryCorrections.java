@@ -157,7 +157,7 @@ class EntryCorrections implements Correctable<LedgerEntry> {
     }
 
     @Override
-    public TaskForms.Handed form(LedgerEntry entry) {
+    public TaskForms.PreparedForm form(LedgerEntry entry) {
         return form.of(entry);
     }
 

@@ -28,7 +28,7 @@ class EntryForm {
         this.json = json;
     }
 
-    TaskForms.Handed of(LedgerEntry it) {
+    TaskForms.PreparedForm of(LedgerEntry it) {
         boolean shared = it.contribution() == null;
         ObjectNode data = json.createObjectNode()
                 .put(dayKey(it), it.day().toString())
@@ -41,7 +41,7 @@ class EntryForm {
                 .put("budgetLine", it.budgetLine());
         it.evidence().forEach(data.putArray("evidence")::add);
         String id = shared ? "record-spending" : MoveContribution.form(it.kind());
-        TaskForms.Handed form =
+        TaskForms.PreparedForm form =
                 forms.getObject().blank(id, new FormPrefill(data.removeNulls(), Map.of(), it.currency()), it.id());
         return form.offering(form.schema().without(MoneyChanges.GROUNDS));
     }

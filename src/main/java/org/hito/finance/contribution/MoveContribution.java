@@ -76,7 +76,7 @@ class MoveContribution {
         return new FormPrefill(data, Map.of(), contribution.currency());
     }
 
-    TaskForms.Handed adjust(TaskForms.Handed form, Contribution contribution) {
+    TaskForms.PreparedForm adjust(TaskForms.PreparedForm form, Contribution contribution) {
         return changes.adjust(form, contribution.initiative());
     }
 
@@ -126,7 +126,7 @@ class MoveContribution {
 
     /** No movement precedes the stated date of its pledge, and no expense the first release of its project. */
     List<FieldError> check(Movement.Kind kind, Contribution contribution, Answers answers) {
-        List<FieldError> errors = new ArrayList<>(answers.notAhead("day", calendar));
+        List<FieldError> errors = new ArrayList<>(answers.notInFuture("day", calendar));
         LocalDate pledgedOn = contribution.pledgedOn();
         List<FieldError> beforeRelease = kind == Movement.Kind.SPENT
                 ? projects.fundedSince(contribution)

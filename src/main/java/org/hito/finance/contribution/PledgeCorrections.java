@@ -136,7 +136,7 @@ class PledgeCorrections implements Correctable<Contribution> {
     }
 
     @Override
-    public TaskForms.Handed form(Contribution pledge) {
+    public TaskForms.PreparedForm form(Contribution pledge) {
         pledge.standing(Permission.granted()).require();
         return form.of(pledge);
     }

@@ -45,7 +45,7 @@ class PledgeForm {
         return text("funding.title.brief", amounts.of(it.amount(), it.currency()), it.contributor(), it.purpose());
     }
 
-    TaskForms.Handed of(Contribution it) {
+    TaskForms.PreparedForm of(Contribution it) {
         FormOption initiative = new FormOption(
                 it.initiative().toString(), initiatives.get(it.initiative()).name());
         FormOption project = it.project() == null
@@ -73,7 +73,7 @@ class PledgeForm {
                 null));
         FormPrefill prefill = new FormPrefill(
                 data.removeNulls(), Map.of("initiatives", List.of(initiative), "projects", List.of(project)));
-        TaskForms.Handed form = forms.getObject().blank(RecordContribution.FORM, prefill, it.id());
+        TaskForms.PreparedForm form = forms.getObject().blank(RecordContribution.FORM, prefill, it.id());
         return form.offering(form.schema().without(MoneyChanges.GROUNDS))
                 .showing(List.of("initiative", "project", "form"));
     }

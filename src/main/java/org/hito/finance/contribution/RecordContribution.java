@@ -86,7 +86,7 @@ public class RecordContribution implements FormCommand<OwnInitiatives, Contribut
     }
 
     @Override
-    public TaskForms.Handed adjust(TaskForms.Handed form, OwnInitiatives initiatives) {
+    public TaskForms.PreparedForm adjust(TaskForms.PreparedForm form, OwnInitiatives initiatives) {
         return changes.adjust(form, initiatives.first().id());
     }
 

@@ -57,7 +57,7 @@ public class SpendContribution implements FormCommand<Contribution, Contribution
     }
 
     @Override
-    public TaskForms.Handed adjust(TaskForms.Handed form, Contribution contribution) {
+    public TaskForms.PreparedForm adjust(TaskForms.PreparedForm form, Contribution contribution) {
         return movements.adjust(form, contribution);
     }
 

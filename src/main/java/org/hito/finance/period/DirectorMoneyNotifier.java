@@ -7,7 +7,7 @@ import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.initiative.Team;
 import org.hito.initiative.TeamRole;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.InAppNotifications;
 import org.springframework.stereotype.Component;
 
 /** Notifies the director when somebody else annuls or corrects money. */
@@ -15,12 +15,12 @@ import org.springframework.stereotype.Component;
 public class DirectorMoneyNotifier {
 
     private final Team team;
-    private final Notices notices;
+    private final InAppNotifications inAppNotifications;
     private final People people;
 
-    DirectorMoneyNotifier(Team team, Notices notices, People people) {
+    DirectorMoneyNotifier(Team team, InAppNotifications inAppNotifications, People people) {
         this.team = team;
-        this.notices = notices;
+        this.inAppNotifications = inAppNotifications;
         this.people = people;
     }
 
@@ -28,8 +28,8 @@ public class DirectorMoneyNotifier {
     public void changed(UUID initiative, boolean corrected, String title, String path) {
         PersonView person = people.current();
         if (!team.holds(initiative, person.id(), TeamRole.DIRECTOR)) {
-            notices.put(
-                    List.of(Notices.key("director", initiative)),
+            inAppNotifications.put(
+                    List.of(InAppNotifications.key("director", initiative)),
                     corrected ? "finance.corrected" : "finance.annulled",
                     Map.of("name", person.displayName(), "title", title, "path", path),
                     initiative);

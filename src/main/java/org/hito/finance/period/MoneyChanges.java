@@ -41,7 +41,7 @@ public class MoneyChanges {
     }
 
     /** Leaves the field for the reasons out of a form, unless the initiative has a closed year. */
-    public TaskForms.Handed adjust(TaskForms.Handed form, UUID initiative) {
+    public TaskForms.PreparedForm adjust(TaskForms.PreparedForm form, UUID initiative) {
         return years.of(initiative).isEmpty() ? form.offering(form.schema().without(GROUNDS)) : form;
     }
 

@@ -124,7 +124,7 @@ class PaymentCorrections implements Correctable<PaymentCorrections.ChargePayment
     }
 
     @Override
-    public TaskForms.Handed form(ChargePayment it) {
+    public TaskForms.PreparedForm form(ChargePayment it) {
         Payment payment = it.payment();
         ObjectNode data = JsonNodeFactory.instance
                 .objectNode()
@@ -132,7 +132,7 @@ class PaymentCorrections implements Correctable<PaymentCorrections.ChargePayment
                 .put("amount", NormalisedNumbers.number(payment.amount()));
         payment.evidence().forEach(data.putArray("evidence")::add);
         FormPrefill prefill = new FormPrefill(data, Map.of(), it.charge().currency());
-        TaskForms.Handed form = forms.getObject().blank("record-payment", prefill, payment.id());
+        TaskForms.PreparedForm form = forms.getObject().blank("record-payment", prefill, payment.id());
         return form.offering(form.schema().without(MoneyChanges.GROUNDS));
     }
 

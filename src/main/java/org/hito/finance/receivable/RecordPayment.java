@@ -89,7 +89,7 @@ public class RecordPayment implements FormCommand<Charge, Charge> {
     }
 
     @Override
-    public TaskForms.Handed adjust(TaskForms.Handed form, Charge charge) {
+    public TaskForms.PreparedForm adjust(TaskForms.PreparedForm form, Charge charge) {
         return changes.adjust(form, charge.initiative());
     }
 
@@ -119,7 +119,7 @@ public class RecordPayment implements FormCommand<Charge, Charge> {
 
     /** A firm may pay in advance, but a date more than a year before the delivery counts as a typing error. */
     List<FieldError> wrong(Charge charge, Answers answers) {
-        List<FieldError> errors = new ArrayList<>(answers.notAhead("day", calendar));
+        List<FieldError> errors = new ArrayList<>(answers.notInFuture("day", calendar));
         errors.addAll(answers.notBefore("day", charge.day().minusYears(1)));
         return errors;
     }

@@ -11,7 +11,7 @@ import org.hito.finance.period.MoneyChanged;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.Rows;
 import org.hito.platform.Sha256;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.InAppNotifications;
 import org.springframework.context.event.EventListener;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -34,13 +34,13 @@ public class StatementNotifications {
     private final JdbcClient jdbc;
     private final IssuedStatements statements;
     private final StatementDifferences differences;
-    private final Notices notices;
+    private final InAppNotifications inAppNotifications;
 
-    StatementNotifications(JdbcClient jdbc, IssuedStatements statements, StatementDifferences differences, Notices notices) {
+    StatementNotifications(JdbcClient jdbc, IssuedStatements statements, StatementDifferences differences, InAppNotifications inAppNotifications) {
         this.jdbc = jdbc;
         this.statements = statements;
         this.differences = differences;
-        this.notices = notices;
+        this.inAppNotifications = inAppNotifications;
     }
 
     /** Collects the changes of a transaction, so that each initiative is compared once, after they have been stored. */
@@ -73,9 +73,9 @@ public class StatementNotifications {
             }
         }
         List<String> team = Stream.of(TeamRole.DIRECTOR, TeamRole.PROFESSIONAL, TeamRole.SECRETARY)
-                .map(it -> Notices.key(it.modelName(), initiative))
+                .map(it -> InAppNotifications.key(it.modelName(), initiative))
                 .toList();
-        notices.replace(team, EVENT, initiative, wanted);
+        inAppNotifications.replace(team, EVENT, initiative, wanted);
     }
 
     private List<Funder> funders(UUID initiative) {

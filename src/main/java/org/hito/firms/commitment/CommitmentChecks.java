@@ -112,7 +112,7 @@ public class CommitmentChecks {
 
     private void end(UUID ask) {
         if (table.close(ask, clock.instant())) {
-            processes.tell(TOLD, PROCESS, ask.toString(), Map.of());
+            processes.sendMessage(TOLD, PROCESS, ask.toString(), Map.of());
         }
     }
 }

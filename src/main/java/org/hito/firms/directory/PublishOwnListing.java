@@ -41,7 +41,7 @@ public class PublishOwnListing implements FormCommand<Participant, Listing>, Edi
     }
 
     @Override
-    public StartFormPage.Around layout(StartFormPage.Around standard, Participant own, Model model) {
+    public StartFormPage.PageLayout layout(StartFormPage.PageLayout standard, Participant own, Model model) {
         return standard.keepingDraftsAt(standard.path() + "/draft");
     }
 

@@ -20,7 +20,7 @@ import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.InboxTasks;
+import org.hito.workflow.task.TaskOperations;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -39,7 +39,7 @@ public class ChangeFirmEvent implements FormCommand<FirmEvent, FirmEvent>, Edit<
     private final GuestNotifier tell;
     private final FirmEventChanges changes;
     private final FirmEventDeadlines deadlines;
-    private final InboxTasks tasks;
+    private final TaskOperations tasks;
     private final TeamAccess team;
     private final CommunityCalendar calendar;
     private final JsonMapper json;
@@ -50,7 +50,7 @@ public class ChangeFirmEvent implements FormCommand<FirmEvent, FirmEvent>, Edit<
             GuestNotifier tell,
             FirmEventChanges changes,
             FirmEventDeadlines deadlines,
-            InboxTasks tasks,
+            TaskOperations tasks,
             TeamAccess team,
             CommunityCalendar calendar,
             JsonMapper json) {

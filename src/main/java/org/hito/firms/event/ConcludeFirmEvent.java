@@ -88,7 +88,7 @@ public class ConcludeFirmEvent {
     @Transactional(propagation = Propagation.MANDATORY)
     public void on(InitiativeClosed event) {
         for (FirmEvent it : table.of(event.initiative())) {
-            processes.tell(FirmEventModel.ENDED, FirmEventModel.ID, it.id().toString(), Map.of());
+            processes.sendMessage(FirmEventModel.ENDED, FirmEventModel.ID, it.id().toString(), Map.of());
             ClosureOutcome how = settled.of(event.initiative(), it.id());
             if (it.open() && (how == null || how.fate() != ClosureOutcome.Fate.HANDED_OVER)) {
                 // an event with check-ins or sales did take place

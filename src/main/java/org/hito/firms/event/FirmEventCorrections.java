@@ -41,7 +41,7 @@ class FirmEventCorrections {
         if (guests.expectsGuests(table.lock(row.id()))) {
             throw StateConflict.harmless("problem.encounter-expected");
         }
-        processes.tell(FirmEventModel.ENDED, FirmEventModel.ID, row.id().toString(), Map.of());
+        processes.sendMessage(FirmEventModel.ENDED, FirmEventModel.ID, row.id().toString(), Map.of());
         questions.ofFirmEvent(row.id());
     }
 

@@ -69,7 +69,7 @@ class MarketStepRecords implements RecordDeclaration {
                                 participation.options(row.initiative()),
                                 "markets",
                                 RecordMarketStep.markets())))
-                .checkedBy((row, answers) -> answers.notAhead("reachedOn", calendar))
+                .checkedBy((row, answers) -> answers.notInFuture("reachedOn", calendar))
                 .with(it -> it.titledBy(FIRM_NAME + " || ' · ' || it.market"))
                 .newestFirst(SortKey.date("reached_on"), SortKey.time("at"))
                 .api(

@@ -78,7 +78,7 @@ public class RecordMarketStep extends AddRecord<Initiative, MarketStep> {
     }
 
     @Override
-    public TaskForms.Handed preselect(TaskForms.Handed form, Initiative initiative, Target target) {
+    public TaskForms.PreparedForm preselect(TaskForms.PreparedForm form, Initiative initiative, Target target) {
         return form.choosingIfOffered(FIRM, target.parameter(FIRM));
     }
 

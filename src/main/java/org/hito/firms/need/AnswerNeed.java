@@ -91,7 +91,7 @@ public class AnswerNeed implements FormCommand<Need, None> {
     }
 
     @Override
-    public StartFormPage.Around layout(StartFormPage.Around standard, Need need, Model model) {
+    public StartFormPage.PageLayout layout(StartFormPage.PageLayout standard, Need need, Model model) {
         return Needs.withFirm(standard, need);
     }
 
@@ -159,8 +159,8 @@ public class AnswerNeed implements FormCommand<Need, None> {
         return None.NONE;
     }
 
-    private static @Nullable String label(TaskForms.Handed handed, AnswerKind kind, String about) {
-        return handed.schema().field(kind.name().toLowerCase(Locale.ROOT)).stream()
+    private static @Nullable String label(TaskForms.PreparedForm preparedForm, AnswerKind kind, String about) {
+        return preparedForm.schema().field(kind.name().toLowerCase(Locale.ROOT)).stream()
                 .flatMap(it -> it.options().stream())
                 .filter(it -> it.value().equals(about))
                 .map(FormOption::label)

@@ -111,7 +111,7 @@ public class Needs implements SubjectLoader<Need> {
     }
 
     /** Adds the firm to the subject line of a form page. */
-    public static StartFormPage.Around withFirm(StartFormPage.Around page, Need need) {
+    public static StartFormPage.PageLayout withFirm(StartFormPage.PageLayout page, Need need) {
         Need.Firm firm = need.firm();
         return firm == null ? page : page.about(firm.name() + ": " + need.what());
     }

@@ -107,7 +107,7 @@ public class RecordNeed implements FormCommand<Initiative, Need> {
     }
 
     @Override
-    public TaskForms.Handed preselect(TaskForms.Handed form, Initiative initiative, Target target) {
+    public TaskForms.PreparedForm preselect(TaskForms.PreparedForm form, Initiative initiative, Target target) {
         return form.choosingIfOffered(FIRM, target.parameter(FIRM));
     }
 

@@ -96,7 +96,7 @@ public class OwnFirm {
     }
 
     /** The form in which the firm states a need. */
-    public TaskForms.Handed needForm() {
+    public TaskForms.PreparedForm needForm() {
         return taskForms.again(
                 deployed.latest(RecordNeed.FORM), RecordNeed.OF_ITSELF, json.createObjectNode(), new Topic(null, null));
     }
@@ -105,7 +105,7 @@ public class OwnFirm {
         return questions.ofFirm(id, id());
     }
 
-    public TaskForms.Handed form(FirmAnswerLinks.OpenedQuestion openedQuestion) {
+    public TaskForms.PreparedForm form(FirmAnswerLinks.OpenedQuestion openedQuestion) {
         return questions.form(openedQuestion);
     }
 }

@@ -143,7 +143,7 @@ public class FirmAnswerLinks {
     }
 
     /** Returns the form, without the fields whose values are already known. */
-    public TaskForms.Handed form(OpenedQuestion openedQuestion) {
+    public TaskForms.PreparedForm form(OpenedQuestion openedQuestion) {
         FirmQuestionType ask = asks.of(openedQuestion.question());
         return taskForms.again(
                 deployed.latest(ask.form()),
@@ -170,7 +170,7 @@ public class FirmAnswerLinks {
         if (openedQuestion.answered() || openedQuestion.over() || !table.reply(question, clock.instant())) {
             throw StateConflict.harmless("problem.outcome-told");
         }
-        TaskForms.Handed form = form(openedQuestion);
+        TaskForms.PreparedForm form = form(openedQuestion);
         ObjectNode answers =
                 submission.accept(form.schema(), sent, form.initial(), null).data();
         asks.of(question).saveReply(question, new FirmReply(answers, json));

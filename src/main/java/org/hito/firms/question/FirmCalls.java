@@ -32,7 +32,7 @@ public class FirmCalls {
     /** Ends the task to call. A question sent by mail has none. */
     void stop(FirmQuestion it) {
         if (!it.byMail()) {
-            processes.tell(ANSWERED, PROCESS, it.id().toString(), Map.of());
+            processes.sendMessage(ANSWERED, PROCESS, it.id().toString(), Map.of());
         }
     }
 }

@@ -61,7 +61,7 @@ public class RecordOutcome implements FormCommand<Need, None> {
     }
 
     @Override
-    public StartFormPage.Around layout(StartFormPage.Around standard, Need need, Model model) {
+    public StartFormPage.PageLayout layout(StartFormPage.PageLayout standard, Need need, Model model) {
         return Needs.withFirm(standard, need);
     }
 

@@ -35,7 +35,7 @@ public class ReferNeed extends AddRecord<Need, Referral> {
     }
 
     @Override
-    public StartFormPage.Around layout(StartFormPage.Around standard, Need need, Model model) {
+    public StartFormPage.PageLayout layout(StartFormPage.PageLayout standard, Need need, Model model) {
         return Needs.withFirm(standard, need);
     }
 }

@@ -190,7 +190,7 @@ public class DeliverService
     }
 
     /** Narrows the form to the firm with this id or tax id. Any other value leaves the form as it is. */
-    public TaskForms.Handed forFirm(TaskForms.Handed form, @Nullable String firm) {
+    public TaskForms.PreparedForm forFirm(TaskForms.PreparedForm form, @Nullable String firm) {
         return Optional.ofNullable(firm)
                 .flatMap(choice::named)
                 .map(it -> form.choosing("firm", it))
@@ -202,7 +202,7 @@ public class DeliverService
         ObjectNode sent = input.raw().deepCopy();
         Optional<FormOption> named = choice.named(sent.path("firm").asString(""));
         named.ifPresent(it -> sent.put("firm", it.value()));
-        TaskForms.Handed variant =
+        TaskForms.PreparedForm variant =
                 named.map(it -> input.form().choosing("firm", it)).orElse(input.form());
         DeliverServiceForm form = input.validate(variant, sent, DeliverServiceForm.class, this::wrong);
         ClusterService service = Objects.requireNonNull(scope.service());
@@ -243,7 +243,7 @@ public class DeliverService
     }
 
     private List<FieldError> wrong(Answers answers) {
-        List<FieldError> errors = new ArrayList<>(answers.notAhead("day", calendar));
+        List<FieldError> errors = new ArrayList<>(answers.notInFuture("day", calendar));
         answers.day("day").ifPresent(day -> errors.addAll(answers.notBefore(PriceTerms.FIELD, day)));
         return errors;
     }

@@ -98,7 +98,7 @@ class DeliveryRegister {
     }
 
     private List<FieldError> check(StoredRow row, Answers answers) {
-        List<FieldError> errors = new ArrayList<>(answers.notAhead(DAY, calendar));
+        List<FieldError> errors = new ArrayList<>(answers.notInFuture(DAY, calendar));
         Price price = services.delivery(row.id()).price();
         if (errors.isEmpty()
                 && price != null

@@ -23,7 +23,7 @@ import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
 import org.hito.platform.web.DateFormatter;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.InAppNotifications;
 import org.springframework.context.MessageSource;
 import org.springframework.context.event.EventListener;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -56,7 +56,7 @@ public class RequestOverride implements InputCommand<ClusterService, ServiceOver
     private final PutToVote council;
     private final SupersededDecisions supersededDecisions;
     private final ServiceAuditWriter auditLog;
-    private final Notices notices;
+    private final InAppNotifications inAppNotifications;
     private final CurrentUser currentUser;
     private final DateFormatter dateFormatter;
     private final MessageSource texts;
@@ -71,7 +71,7 @@ public class RequestOverride implements InputCommand<ClusterService, ServiceOver
             PutToVote council,
             SupersededDecisions supersededDecisions,
             ServiceAuditWriter auditLog,
-            Notices notices,
+            InAppNotifications inAppNotifications,
             CurrentUser currentUser,
             DateFormatter dateFormatter,
             MessageSource texts,
@@ -84,7 +84,7 @@ public class RequestOverride implements InputCommand<ClusterService, ServiceOver
         this.council = council;
         this.supersededDecisions = supersededDecisions;
         this.auditLog = auditLog;
-        this.notices = notices;
+        this.inAppNotifications = inAppNotifications;
         this.currentUser = currentUser;
         this.dateFormatter = dateFormatter;
         this.texts = texts;
@@ -187,8 +187,8 @@ public class RequestOverride implements InputCommand<ClusterService, ServiceOver
                         : ServiceOverride.Status.REFUSED;
         overrides.decide(override.id(), status, event.round(), event.at());
         auditLog.decided(override, status);
-        notices.put(
-                TEAM.stream().map(it -> Notices.key(it, override.initiative())).toList(),
+        inAppNotifications.put(
+                TEAM.stream().map(it -> InAppNotifications.key(it, override.initiative())).toList(),
                 "actor.service-override-" + status.name().toLowerCase(Locale.ROOT),
                 Map.of("service", override.serviceName(), "firm", override.firm()),
                 override.initiative());

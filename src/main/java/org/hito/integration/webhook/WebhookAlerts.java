@@ -12,13 +12,13 @@ import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.integration.webhook.WebhookDeliveryTable.Backlog;
 import org.hito.integration.webhook.WebhookView.PauseReason;
-import org.hito.workflow.task.AwaitedAct;
-import org.hito.workflow.task.AwaitedActs;
+import org.hito.workflow.task.PendingAction;
+import org.hito.workflow.task.PendingActions;
 import org.springframework.stereotype.Component;
 
 /** Reports webhooks that fail, or that Hito has paused, on the administrators' start page, on the incidents page and as metrics. */
 @Component
-public class WebhookAlerts implements AwaitedActs, MeterBinder {
+public class WebhookAlerts implements PendingActions, MeterBinder {
 
     /** A receiver that only restarts needs nobody's attention. */
     private static final Duration REPORTED_AFTER = Duration.ofMinutes(1);
@@ -36,13 +36,13 @@ public class WebhookAlerts implements AwaitedActs, MeterBinder {
     }
 
     @Override
-    public List<AwaitedAct> mine() {
+    public List<PendingAction> mine() {
         if (!people.current().has(Role.ADMINISTRATOR)) {
             return List.of();
         }
         return deliveries.backlogs(null).stream()
                 .filter(this::isFailing)
-                .map(it -> new AwaitedAct(
+                .map(it -> new PendingAction(
                         alertKey(it.webhook()),
                         Map.of("name", it.webhook().name(), "count", String.valueOf(it.pending() + it.failed())),
                         it.webhook().page()))

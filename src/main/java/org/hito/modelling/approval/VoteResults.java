@@ -11,7 +11,7 @@ import org.hito.identity.Role;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ModelReleases;
 import org.hito.modelling.release.ReleaseStatus;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.InAppNotifications;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
@@ -24,12 +24,12 @@ class VoteResults {
 
     private final ModelReleases releases;
     private final People people;
-    private final Notices notices;
+    private final InAppNotifications inAppNotifications;
 
-    VoteResults(ModelReleases releases, People people, Notices notices) {
+    VoteResults(ModelReleases releases, People people, InAppNotifications inAppNotifications) {
         this.releases = releases;
         this.people = people;
-        this.notices = notices;
+        this.inAppNotifications = inAppNotifications;
     }
 
     @EventListener
@@ -59,10 +59,10 @@ class VoteResults {
     }
 
     private void notifyAdministrators(ModelRelease release, String event) {
-        notices.withdraw(LAPSED, null, Map.of("path", release.path()));
-        notices.put(
+        inAppNotifications.withdraw(LAPSED, null, Map.of("path", release.path()));
+        inAppNotifications.put(
                 people.having(Role.ADMINISTRATOR).stream()
-                        .map(it -> Notices.key("owner", it.id()))
+                        .map(it -> InAppNotifications.key("owner", it.id()))
                         .toList(),
                 event,
                 Map.of("number", release.number(), "path", release.path()),

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.hito.modelling.comparison.FileChanges.Change;
 import org.hito.modelling.comparison.FileChanges.Status;
-import org.hito.workflow.region.EnglishOfRegion;
+import org.hito.workflow.region.RegionTranslations;
 import org.hito.workflow.region.ModelFiles;
 import org.hito.workflow.region.TranslationFile;
 import tools.jackson.core.JacksonException;
@@ -72,7 +72,7 @@ record FileSet(Map<String, byte[]> files, Wording wording) {
     Map<String, String> spanish(String file) {
         try {
             return files.containsKey(file)
-                    ? EnglishOfRegion.spanish(new TreeMap<>(Map.of(file, content(file))))
+                    ? RegionTranslations.spanish(new TreeMap<>(Map.of(file, content(file))))
                     : Map.of();
         } catch (RuntimeException broken) {
             return Map.of();

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import org.hito.form.FormSchema;
 import org.hito.form.FormTexts;
 import org.hito.platform.Sha256;
-import org.hito.workflow.region.EnglishOfRegion;
+import org.hito.workflow.region.RegionTranslations;
 import org.hito.workflow.region.TranslationFile;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -129,14 +129,14 @@ class DraftTexts {
         if (file.isOwn() && file.shipped().exists()) {
             Map<String, String> original = spanish(file.shipped());
             Map<String, String> current = spanish(file);
-            texts.keySet().removeIf(key -> !EnglishOfRegion.isStandard(key, current.get(key), original));
+            texts.keySet().removeIf(key -> !RegionTranslations.isStandard(key, current.get(key), original));
         }
         return texts;
     }
 
     private static Map<String, String> spanish(DraftFile file) {
         try {
-            return EnglishOfRegion.spanish(new TreeMap<>(Map.of(file.name(), file.content())));
+            return RegionTranslations.spanish(new TreeMap<>(Map.of(file.name(), file.content())));
         } catch (RuntimeException rejectedByParser) {
             throw new UnreadableFile();
         }

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.hito.council.body.Bodies;
 import org.hito.identity.community.SettingChanged;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.InAppNotifications;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
@@ -13,12 +13,12 @@ import org.springframework.stereotype.Component;
 @Component
 class ReleaseCouncilNotifier {
 
-    private final Notices notices;
+    private final InAppNotifications inAppNotifications;
     private final Bodies bodies;
     private final ApprovalSetting approval;
 
-    ReleaseCouncilNotifier(Notices notices, Bodies bodies, ApprovalSetting approval) {
-        this.notices = notices;
+    ReleaseCouncilNotifier(InAppNotifications inAppNotifications, Bodies bodies, ApprovalSetting approval) {
+        this.inAppNotifications = inAppNotifications;
         this.bodies = bodies;
         this.approval = approval;
     }
@@ -36,8 +36,8 @@ class ReleaseCouncilNotifier {
 
     private void send(String event, Map<String, Object> arguments) {
         List<String> recipients = bodies.communityCouncil().stream()
-                .flatMap(it -> Stream.of("chair", "member").map(role -> Notices.key(role, it)))
+                .flatMap(it -> Stream.of("chair", "member").map(role -> InAppNotifications.key(role, it)))
                 .toList();
-        notices.put(recipients, event, arguments, null);
+        inAppNotifications.put(recipients, event, arguments, null);
     }
 }

@@ -12,7 +12,7 @@ import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.platform.BadInput;
 import org.hito.platform.TooLarge;
-import org.hito.workflow.region.EnglishOfRegion;
+import org.hito.workflow.region.RegionTranslations;
 import org.springframework.stereotype.Component;
 import org.springframework.web.multipart.MultipartFile;
 
@@ -51,7 +51,7 @@ public class ReleaseUploads {
     /** The English texts of steps and questions that the upload removes go with them. */
     private static Map<String, byte[]> withEnglish(Map<String, byte[]> own, UploadedFiles upload) {
         Map<String, byte[]> files = new TreeMap<>(upload.files());
-        files.putAll(EnglishOfRegion.afterReplacing(own, upload.files()));
+        files.putAll(RegionTranslations.afterReplacing(own, upload.files()));
         return files;
     }
 

@@ -102,7 +102,7 @@ class ReleaseViews implements ApiView<ModelRelease, ReleaseViews.ReleaseDetails>
     private ReleaseDetails details(ModelRelease it) {
         Map<String, byte[]> files = releases.ownFiles(it.id());
         List<ModelFault> faults = new ArrayList<>(releases.problems(it));
-        faults.addAll(assignees.notices(files));
+        faults.addAll(assignees.warnings(files));
         return new ReleaseDetails(
                 it.id(),
                 it.number(),

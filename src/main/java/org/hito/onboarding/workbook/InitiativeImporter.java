@@ -93,7 +93,7 @@ public class InitiativeImporter implements Importer {
     }
 
     private WorkbookSchema schema(WorkbookSchema.Scope scope) {
-        TaskForms.Handed form = forms.form(ImportInitiativeCommand.class, null);
+        TaskForms.PreparedForm form = forms.form(ImportInitiativeCommand.class, null);
         FormSchema spanish = form.form().schema();
         FormSchema english = spanish.localised(formTexts.of(form.form(), Locale.ENGLISH));
         return new WorkbookSchema(
@@ -182,7 +182,7 @@ public class InitiativeImporter implements Importer {
         if (!upload.mapping().settled() || !read.faults().isEmpty()) {
             return false;
         }
-        drafts.keep(schema(upload.mapping()).form(), read.data());
+        drafts.save(schema(upload.mapping()).form(), read.data());
         uploads.delete(upload.id());
         return true;
     }

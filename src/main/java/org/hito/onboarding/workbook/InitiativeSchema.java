@@ -27,14 +27,14 @@ import org.springframework.context.MessageSource;
 /** Recognises the sheets and columns of an initiative's workbook. They follow from the deployed form. */
 final class InitiativeSchema implements ImportSchema {
 
-    private final TaskForms.Handed form;
+    private final TaskForms.PreparedForm form;
     private final FormVocabulary words;
     private final List<SheetPart> parts;
     private final QuestionLayout questionLayout;
     private final List<ImportTarget> targets;
     private final List<String> optionSheets;
 
-    InitiativeSchema(TaskForms.Handed form, FormVocabulary words, MessageSource texts) {
+    InitiativeSchema(TaskForms.PreparedForm form, FormVocabulary words, MessageSource texts) {
         this.form = form;
         this.words = words;
         parts = SheetPart.of(form.schema(), Message.of("creation.arrival.sheet").in(texts));
@@ -152,7 +152,7 @@ final class InitiativeSchema implements ImportSchema {
         return parts.stream().filter(it -> it.list().equals(key)).findFirst().orElse(parts.get(0));
     }
 
-    TaskForms.Handed form() {
+    TaskForms.PreparedForm form() {
         return form;
     }
 

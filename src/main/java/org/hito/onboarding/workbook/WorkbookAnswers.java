@@ -57,7 +57,7 @@ final class WorkbookAnswers {
     /** Returns the answers, and reports the cells that could not be read. */
     ObjectNode read() {
         sheets.forEach(this::readSheet);
-        TaskForms.Handed form = schema.form();
+        TaskForms.PreparedForm form = schema.form();
         form.initial().properties().stream()
                 .filter(it ->
                         !parameters.containsKey(it.getKey()) && it.getValue().isString())

@@ -3,7 +3,7 @@ package org.hito.operation.agreement;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.initiative.Initiatives;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.InAppNotifications;
 import org.springframework.stereotype.Component;
 
 /**
@@ -15,20 +15,20 @@ class AgreementSignerNotifier {
 
     private final Members members;
     private final Initiatives initiatives;
-    private final Notices notices;
+    private final InAppNotifications inAppNotifications;
 
-    AgreementSignerNotifier(Members members, Initiatives initiatives, Notices notices) {
+    AgreementSignerNotifier(Members members, Initiatives initiatives, InAppNotifications inAppNotifications) {
         this.members = members;
         this.initiatives = initiatives;
-        this.notices = notices;
+        this.inAppNotifications = inAppNotifications;
     }
 
     void notifySigners(UUID initiative) {
         String path = "/initiatives/" + initiative + "/agreement";
-        notices.withdraw(path);
-        notices.put(
+        inAppNotifications.withdraw(path);
+        inAppNotifications.put(
                 members.signers(initiative).stream()
-                        .map(it -> Notices.key("person", it))
+                        .map(it -> InAppNotifications.key("person", it))
                         .toList(),
                 "operation.agreement-to-sign",
                 Map.of("name", initiatives.get(initiative).name(), "path", path),

@@ -70,7 +70,7 @@ public class SignAgreement implements FormCommand<Initiative, None>, ApiView<Ini
     @Override
     public None execute(Initiative initiative, FormInput input) {
         SignAgreementForm form =
-                input.validate(SignAgreementForm.class, answers -> answers.notAhead("signedOn", calendar));
+                input.validate(SignAgreementForm.class, answers -> answers.notInFuture("signedOn", calendar));
         signatures.add(
                 initiative.id(),
                 form.organisation(),

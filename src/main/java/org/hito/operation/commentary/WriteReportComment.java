@@ -35,7 +35,7 @@ public class WriteReportComment extends AddRecord<Initiative, ReportComment> {
 
     /** The report links here with the last day of its period. */
     @Override
-    public TaskForms.Handed preselect(TaskForms.Handed form, Initiative initiative, Target target) {
+    public TaskForms.PreparedForm preselect(TaskForms.PreparedForm form, Initiative initiative, Target target) {
         String day = target.parameter("cutOff");
         return day == null || !day.matches("\\d{4}-\\d{2}-\\d{2}")
                 ? form

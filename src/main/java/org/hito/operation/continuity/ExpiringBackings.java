@@ -103,7 +103,7 @@ public class ExpiringBackings {
     /** Cancels the backing's task, which is no longer needed. */
     void cancelTask(UUID backing) {
         if (table.remove(backing)) {
-            processes.tell(PREPARED, PROCESS, backing.toString(), Map.of());
+            processes.sendMessage(PREPARED, PROCESS, backing.toString(), Map.of());
         }
     }
 

@@ -8,8 +8,8 @@ import org.hito.identity.Role;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.CommunityCalendar;
-import org.hito.workflow.task.AwaitedAct;
-import org.hito.workflow.task.AwaitedActs;
+import org.hito.workflow.task.PendingAction;
+import org.hito.workflow.task.PendingActions;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -20,7 +20,7 @@ import org.springframework.transaction.annotation.Transactional;
  * that person proposed.
  */
 @Component
-class AdvisersWithoutAccount implements AwaitedActs {
+class AdvisersWithoutAccount implements PendingActions {
 
     private final Foundings foundings;
     private final AdvisersDraft draft;
@@ -45,17 +45,17 @@ class AdvisersWithoutAccount implements AwaitedActs {
     }
 
     @Override
-    public List<AwaitedAct> mine() {
+    public List<PendingAction> mine() {
         return people.current().has(Role.ADMINISTRATOR)
                 ? incomplete().stream().flatMap(it -> line(it).stream()).toList()
                 : List.of();
     }
 
-    private List<AwaitedAct> line(Initiative initiative) {
+    private List<PendingAction> line(Initiative initiative) {
         List<String> names = draft.withoutAccount(initiative.id());
         return names.isEmpty()
                 ? List.of()
-                : List.of(new AwaitedAct(
+                : List.of(new PendingAction(
                         "founding.accounts.awaited",
                         Map.of("names", String.join(", ", names), "initiative", initiative.name()),
                         "/people/new"));

@@ -7,7 +7,7 @@ import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.ActingUser;
 import org.hito.platform.CurrentUser;
-import org.hito.workflow.task.InboxTasks;
+import org.hito.workflow.task.TaskOperations;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
@@ -20,7 +20,7 @@ class FoundingBackfill {
     private final Initiatives initiatives;
     private final Foundings foundings;
     private final OpenFoundings open;
-    private final InboxTasks tasks;
+    private final TaskOperations tasks;
     private final CurrentUser currentUser;
     private final TransactionTemplate transaction;
 
@@ -28,7 +28,7 @@ class FoundingBackfill {
             Initiatives initiatives,
             Foundings foundings,
             OpenFoundings open,
-            InboxTasks tasks,
+            TaskOperations tasks,
             CurrentUser currentUser,
             TransactionTemplate transaction) {
         this.initiatives = initiatives;

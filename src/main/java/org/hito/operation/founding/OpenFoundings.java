@@ -16,7 +16,7 @@ import org.hito.initiative.InitiativeImportCorrected;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Phase;
 import org.hito.workflow.engine.Processes;
-import org.hito.workflow.task.InboxTasks;
+import org.hito.workflow.task.TaskOperations;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -30,7 +30,7 @@ public class OpenFoundings {
     private final Foundings foundings;
     private final FoundingProgress soFar;
     private final Initiatives initiatives;
-    private final InboxTasks tasks;
+    private final TaskOperations tasks;
     private final Processes processes;
     private final AuditLog auditLog;
     private final Clock clock;
@@ -39,7 +39,7 @@ public class OpenFoundings {
             Foundings foundings,
             FoundingProgress soFar,
             Initiatives initiatives,
-            InboxTasks tasks,
+            TaskOperations tasks,
             Processes processes,
             AuditLog auditLog,
             Clock clock) {
@@ -74,7 +74,7 @@ public class OpenFoundings {
         String key = founding.id().toString();
         if (foundings.reopen(founding.id(), clock.instant())
                 && !tasks.isOpen(key, FoundingModel.TASKS)
-                && !processes.tell(FoundingModel.DIRECTION_CHANGED, FoundingModel.ID, key, Map.of())) {
+                && !processes.sendMessage(FoundingModel.DIRECTION_CHANGED, FoundingModel.ID, key, Map.of())) {
             start(founding);
         }
     }
@@ -103,7 +103,7 @@ public class OpenFoundings {
     public void on(InitiativeClosed event) {
         foundings
                 .of(event.initiative())
-                .forEach(it -> processes.tell(
+                .forEach(it -> processes.sendMessage(
                         "initiative.withdrawn", FoundingModel.ID, it.id().toString(), Map.of()));
     }
 
@@ -114,7 +114,7 @@ public class OpenFoundings {
         if (!initiatives.get(id).milestone(Phase.STRUCTURING).status().approved()) {
             foundings
                     .dropOpen(id)
-                    .forEach(it -> processes.tell("initiative.withdrawn", FoundingModel.ID, it.toString(), Map.of()));
+                    .forEach(it -> processes.sendMessage("initiative.withdrawn", FoundingModel.ID, it.toString(), Map.of()));
         }
     }
 

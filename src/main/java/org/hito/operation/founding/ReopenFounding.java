@@ -14,7 +14,7 @@ import org.hito.initiative.TeamAccess;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
-import org.hito.workflow.task.InboxTasks;
+import org.hito.workflow.task.TaskOperations;
 
 /** The director or the professional reopens the task for something that was founded only in part, or no longer exists. */
 @CommandRoute(
@@ -37,7 +37,7 @@ public class ReopenFounding
     private final Foundings foundings;
     private final FoundingProgress soFar;
     private final OpenFoundings open;
-    private final InboxTasks tasks;
+    private final TaskOperations tasks;
     private final ReadFoundings read;
 
     ReopenFounding(
@@ -46,7 +46,7 @@ public class ReopenFounding
             Foundings foundings,
             FoundingProgress soFar,
             OpenFoundings open,
-            InboxTasks tasks,
+            TaskOperations tasks,
             ReadFoundings read) {
         this.access = access;
         this.team = team;

@@ -74,7 +74,7 @@ class CommunicationRecords implements RecordDeclaration {
                 .of(TYPE, Communication.class)
                 .writableBy(row -> team.permission(row.initiative()))
                 .form("record-communication", RECORDED, "day=on_day")
-                .checkedBy((row, answers) -> answers.notAhead("day", calendar))
+                .checkedBy((row, answers) -> answers.notInFuture("day", calendar))
                 .with(it -> it.titledBy("it.told"));
     }
 

@@ -94,15 +94,15 @@ public class RecordCommunication extends AddRecord<Initiative, Communication> im
 
     /** The link can name an audience. The form then starts with what is planned for that audience. */
     @Override
-    public TaskForms.Handed preselect(TaskForms.Handed handed, Initiative initiative, Target target) {
+    public TaskForms.PreparedForm preselect(TaskForms.PreparedForm preparedForm, Initiative initiative, Target target) {
         String audience = target.parameter("audience");
         return communications.planned(initiative.id()).stream()
                 .filter(it -> it.audience().name().equals(audience))
                 .findFirst()
-                .map(it -> handed.about(
+                .map(it -> preparedForm.about(
                         it.audience().name(),
                         known(it).put("day", calendar.today().toString())))
-                .orElse(handed);
+                .orElse(preparedForm);
     }
 
     private ObjectNode known(PlannedCommunication it) {
@@ -135,7 +135,7 @@ public class RecordCommunication extends AddRecord<Initiative, Communication> im
     }
 
     @Override
-    public StartFormPage.Around layout(StartFormPage.Around standard, Initiative initiative, Model model) {
+    public StartFormPage.PageLayout layout(StartFormPage.PageLayout standard, Initiative initiative, Model model) {
         return standard.about(null);
     }
 

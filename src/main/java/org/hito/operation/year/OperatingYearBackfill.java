@@ -7,7 +7,7 @@ import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.ActingUser;
 import org.hito.platform.CurrentUser;
-import org.hito.workflow.task.InboxTasks;
+import org.hito.workflow.task.TaskOperations;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
@@ -21,7 +21,7 @@ class OperatingYearBackfill {
     private final OperatingYearRepository operatingYearRepository;
     private final BeginYear beginYear;
     private final YearLifecycleListener fate;
-    private final InboxTasks tasks;
+    private final TaskOperations tasks;
     private final CurrentUser currentUser;
     private final TransactionTemplate transaction;
 
@@ -30,7 +30,7 @@ class OperatingYearBackfill {
             OperatingYearRepository operatingYearRepository,
             BeginYear beginYear,
             YearLifecycleListener fate,
-            InboxTasks tasks,
+            TaskOperations tasks,
             CurrentUser currentUser,
             TransactionTemplate transaction) {
         this.initiatives = initiatives;

@@ -53,7 +53,7 @@ class YearLifecycleListener {
             String key = open.id().toString();
             operatingYearRepository.change(open.id(), it -> it.withPaused(true));
             processes.suspendBelow(YearModel.ID, key);
-            processes.tell("initiative.held", YearModel.ID, key, Map.of());
+            processes.sendMessage("initiative.held", YearModel.ID, key, Map.of());
         });
     }
 
@@ -64,7 +64,7 @@ class YearLifecycleListener {
             String key = open.id().toString();
             operatingYearRepository.change(open.id(), it -> it.withPaused(false));
             processes.activateBelow(YearModel.ID, key);
-            processes.tell("initiative.resumed", YearModel.ID, key, Map.of());
+            processes.sendMessage("initiative.resumed", YearModel.ID, key, Map.of());
         });
     }
 
@@ -86,7 +86,7 @@ class YearLifecycleListener {
         open.ifPresent(it -> {
             auditLog.record(YearAuditWriter.withState(
                     operatingYearRepository.change(it.id(), operatingYear -> operatingYear.closed(clock.instant())), "operation.year-ended"));
-            processes.tell("initiative.withdrawn", YearModel.ID, it.id().toString(), Map.of());
+            processes.sendMessage("initiative.withdrawn", YearModel.ID, it.id().toString(), Map.of());
         });
     }
 }

@@ -133,7 +133,7 @@ class CorrectableContacts implements Correctable<Contact> {
 
     /** Another purpose needs another consent, so it is only shown. */
     @Override
-    public TaskForms.Handed form(Contact contact) {
+    public TaskForms.PreparedForm form(Contact contact) {
         ObjectNode data = JsonNodeFactory.instance
                 .objectNode()
                 .put("consentText", messages.getMessage(contact.text(), LocaleContextHolder.getLocale()))
@@ -145,7 +145,7 @@ class CorrectableContacts implements Correctable<Contact> {
             data.put("name", person.name()).put("position", person.position());
             data.put("mail", person.mail()).put("phone", person.phone());
         }
-        TaskForms.Handed form = forms.getObject()
+        TaskForms.PreparedForm form = forms.getObject()
                 .blank("record-contact", FormPrefill.of(data.removeNulls()), contact.id())
                 .showing(List.of("purpose"));
         return person == null
@@ -183,7 +183,7 @@ class CorrectableContacts implements Correctable<Contact> {
     }
 
     private List<FieldError> errors(Answers answers) {
-        List<FieldError> errors = new ArrayList<>(answers.notAhead("consentedOn", calendar));
+        List<FieldError> errors = new ArrayList<>(answers.notInFuture("consentedOn", calendar));
         if (!answers.data().path(CONSENTED).asBoolean(false)) {
             errors.add(FieldError.of(CONSENTED, "required"));
         }

@@ -90,7 +90,7 @@ public class RecordContact implements FormCommand<Organisation, Contact> {
     @Override
     public Contact execute(Organisation subject, FormInput input) {
         RecordContactForm form =
-                input.validate(RecordContactForm.class, answers -> answers.notAhead("consentedOn", calendar));
+                input.validate(RecordContactForm.class, answers -> answers.notInFuture("consentedOn", calendar));
         UUID organisation = subject.id();
         if (organisations.mergedInto(organisation).isPresent()) {
             throw StateConflict.harmless("problem.merged-already", subject.name());

@@ -129,7 +129,7 @@ class OrganisationCorrections implements Correctable<OrganisationCorrections.Ent
     }
 
     @Override
-    public TaskForms.Handed form(Entry entry) {
+    public TaskForms.PreparedForm form(Entry entry) {
         ObjectNode stored = change.formData(Objects.requireNonNull(entry.stored()));
         return forms.blank("register-actor", FormPrefill.of(stored), entry.id());
     }

@@ -13,7 +13,7 @@ import org.hito.initiative.TeamRole;
 import org.hito.organisation.register.ParticipantRegister;
 import org.hito.organisation.register.ChainLink;
 import org.hito.platform.Permission;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.InAppNotifications;
 import org.jspecify.annotations.Nullable;
 
 /** Applies all verdicts that a change of the region has outdated. It drops no firm that takes part. */
@@ -34,7 +34,7 @@ public class ApplyRegionChanges implements ButtonCommand<Initiative, ApplyRegion
     private final ParticipantRegister register;
     private final InitiativeAccess access;
     private final InitiativeLocks locks;
-    private final Notices notices;
+    private final InAppNotifications inAppNotifications;
 
     ApplyRegionChanges(
             RegionChanges changes,
@@ -43,14 +43,14 @@ public class ApplyRegionChanges implements ButtonCommand<Initiative, ApplyRegion
             ParticipantRegister register,
             InitiativeAccess access,
             InitiativeLocks locks,
-            Notices notices) {
+            InAppNotifications inAppNotifications) {
         this.changes = changes;
         this.admission = admission;
         this.enrolled = enrolled;
         this.register = register;
         this.access = access;
         this.locks = locks;
-        this.notices = notices;
+        this.inAppNotifications = inAppNotifications;
     }
 
     @Override
@@ -80,7 +80,7 @@ public class ApplyRegionChanges implements ButtonCommand<Initiative, ApplyRegion
                 register.enrol(id, it.firm(), link);
             }
         }
-        notices.withdraw(RegionChanges.NOTICE, id, Map.of());
+        inAppNotifications.withdraw(RegionChanges.NOTICE, id, Map.of());
         return new AppliedVerdicts(
                 all.stream().map(RegionChanges.Change::verdict).toList());
     }

@@ -119,7 +119,7 @@ public class DropEnrolment implements InputCommand<Enrolment, ReasonRequest, Non
 
     private void drop(Enrolment enrolment, @Nullable UUID by, @Nullable String grounds) {
         end(enrolment, EnrolmentStatus.DROPPED, by, grounds);
-        processes.tell(
+        processes.sendMessage(
                 "actor.enrolment-dropped",
                 RequestEnrolment.PROCESS,
                 enrolment.id().toString(),

@@ -6,7 +6,7 @@ import java.util.Map;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Team;
 import org.hito.platform.CurrentUser;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.InAppNotifications;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -19,13 +19,13 @@ import org.springframework.transaction.annotation.Transactional;
 @Component
 class EnrolmentProposerNotifier {
 
-    private final Notices notices;
+    private final InAppNotifications inAppNotifications;
     private final Initiatives initiatives;
     private final Team team;
     private final CurrentUser currentUser;
 
-    EnrolmentProposerNotifier(Notices notices, Initiatives initiatives, Team team, CurrentUser currentUser) {
-        this.notices = notices;
+    EnrolmentProposerNotifier(InAppNotifications inAppNotifications, Initiatives initiatives, Team team, CurrentUser currentUser) {
+        this.inAppNotifications = inAppNotifications;
         this.initiatives = initiatives;
         this.team = team;
         this.currentUser = currentUser;
@@ -45,8 +45,8 @@ class EnrolmentProposerNotifier {
         if (event.grounds() != null) {
             args.put("grounds", event.grounds());
         }
-        notices.put(
-                List.of(Notices.key("person", event.requestedBy())),
+        inAppNotifications.put(
+                List.of(InAppNotifications.key("person", event.requestedBy())),
                 event.enrolled() ? "actor.firm-enrolled" : "actor.enrolment-declined",
                 args,
                 event.initiative());

@@ -14,7 +14,7 @@ import org.hito.organisation.register.ChainLink;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.Organisations;
 import org.hito.workflow.engine.Decisions;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.InAppNotifications;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
@@ -54,7 +54,7 @@ public class RegionChanges {
     private final EligibilityRules eligibility;
     private final RegionSetting setting;
     private final Initiatives initiatives;
-    private final Notices notices;
+    private final InAppNotifications inAppNotifications;
 
     RegionChanges(
             EnrolmentTable enrolments,
@@ -63,14 +63,14 @@ public class RegionChanges {
             EligibilityRules eligibility,
             RegionSetting setting,
             Initiatives initiatives,
-            Notices notices) {
+            InAppNotifications inAppNotifications) {
         this.enrolments = enrolments;
         this.table = table;
         this.organisations = organisations;
         this.eligibility = eligibility;
         this.setting = setting;
         this.initiatives = initiatives;
-        this.notices = notices;
+        this.inAppNotifications = inAppNotifications;
     }
 
     /** By firm name. The caller checks the permission. */
@@ -136,7 +136,7 @@ public class RegionChanges {
             return;
         }
         Region region = setting.current();
-        notices.withdrawAll(NOTICE);
+        inAppNotifications.withdrawAll(NOTICE);
         table.municipalities().stream()
                 .filter(it -> crossed(region, it.municipality(), it.excluded()))
                 .map(AdmissionTable.Located::initiative)
@@ -147,8 +147,8 @@ public class RegionChanges {
     private void notifyDirector(UUID initiative) {
         int count = changes(initiative).size();
         if (count > 0) {
-            notices.put(
-                    List.of(Notices.key(TeamRole.DIRECTOR.modelName(), initiative)),
+            inAppNotifications.put(
+                    List.of(InAppNotifications.key(TeamRole.DIRECTOR.modelName(), initiative)),
                     NOTICE,
                     Map.of(
                             "name",

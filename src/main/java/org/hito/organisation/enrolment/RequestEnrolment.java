@@ -98,11 +98,11 @@ public class RequestEnrolment implements FormCommand<Initiative, Enrolment> {
 
     /** The page is blank unless the link came from a firm's page. */
     @Override
-    public TaskForms.Handed preselect(TaskForms.Handed form, Initiative initiative, Target target) {
+    public TaskForms.PreparedForm preselect(TaskForms.PreparedForm form, Initiative initiative, Target target) {
         String actor = target.parameter("actor");
         ObjectNode data = json.createObjectNode();
         if (actor == null) {
-            return form.knowing(data);
+            return form.withAnswers(data);
         }
         Organisation firm = organisations.get(Ids.of(actor, "problem.actor-not-found"));
         fill(data, firm);

@@ -65,7 +65,7 @@ public class ChangeOrganisation
 
     /** Each organisation has its own draft of the form. */
     @Override
-    public TaskForms.Handed adjust(TaskForms.Handed blank, Organisation organisation) {
+    public TaskForms.PreparedForm adjust(TaskForms.PreparedForm blank, Organisation organisation) {
         return blank.on(new Topic(null, null)).about(organisation.id(), formData(organisation));
     }
 
@@ -83,7 +83,7 @@ public class ChangeOrganisation
     }
 
     @Override
-    public StartFormPage.Around layout(StartFormPage.Around standard, Organisation organisation, Model model) {
+    public StartFormPage.PageLayout layout(StartFormPage.PageLayout standard, Organisation organisation, Model model) {
         return form.warnOfSimilar(standard, name -> newlySimilar(organisation, name));
     }
 

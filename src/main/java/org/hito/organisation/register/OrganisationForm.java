@@ -33,18 +33,18 @@ class OrganisationForm {
     }
 
     /** Asks the user before saving whether one of the similar organisations is meant. */
-    StartFormPage.Around warnOfSimilar(StartFormPage.Around page, Function<String, List<Organisation>> similarTo) {
+    StartFormPage.PageLayout warnOfSimilar(StartFormPage.PageLayout page, Function<String, List<Organisation>> similarTo) {
         return page.warning(
                 "actor.similar.other", data -> similarTo.apply(data.path("name").asString("")).stream()
                         .map(this::warning)
                         .toList());
     }
 
-    private StartFormPage.Around.Warning warning(Organisation similar) {
+    private StartFormPage.PageLayout.Warning warning(Organisation similar) {
         TaxId taxId = similar.taxId();
-        return new StartFormPage.Around.Warning(
+        return new StartFormPage.PageLayout.Warning(
                 text("actor.similar.registered", similar.name(), taxId == null ? 0 : 1, taxId == null ? "" : taxId),
-                new StartFormPage.Around.Crumb("/actors/" + similar.id(), text("actor.similar.look")),
+                new StartFormPage.PageLayout.Crumb("/actors/" + similar.id(), text("actor.similar.look")),
                 "name");
     }
 

@@ -39,7 +39,7 @@ class PatchOrganisation implements FormCommand<Organisation, Organisation>, Vers
     }
 
     @Override
-    public TaskForms.Handed adjust(TaskForms.Handed blank, Organisation organisation) {
+    public TaskForms.PreparedForm adjust(TaskForms.PreparedForm blank, Organisation organisation) {
         return replace.adjust(blank, organisation);
     }
 

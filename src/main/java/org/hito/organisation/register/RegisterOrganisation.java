@@ -46,7 +46,7 @@ public class RegisterOrganisation implements FormCommand<None, Organisation> {
     }
 
     @Override
-    public StartFormPage.Around layout(StartFormPage.Around standard, None none, Model model) {
+    public StartFormPage.PageLayout layout(StartFormPage.PageLayout standard, None none, Model model) {
         return form.warnOfSimilar(standard, organisations::similar);
     }
 

@@ -12,7 +12,7 @@ import org.hito.project.register.ProjectAuthorship;
 import org.hito.project.register.AuthorRole;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectModels;
-import org.hito.workflow.task.InboxTasks;
+import org.hito.workflow.task.TaskOperations;
 import org.springframework.stereotype.Component;
 
 /** Describes who decides at a project's gates, and which commands the current user may run now. */
@@ -21,7 +21,7 @@ class GateDeciderViews {
 
     private final GateDeciders deciders;
     private final ProjectAuthorship makers;
-    private final InboxTasks tasks;
+    private final TaskOperations tasks;
     private final People people;
     private final CurrentUser currentUser;
     private final Commands commands;
@@ -29,7 +29,7 @@ class GateDeciderViews {
     GateDeciderViews(
             GateDeciders deciders,
             ProjectAuthorship makers,
-            InboxTasks tasks,
+            TaskOperations tasks,
             People people,
             CurrentUser currentUser,
             Commands commands) {

@@ -26,7 +26,7 @@ import org.hito.project.register.ProjectAuditWriter;
 import org.hito.project.register.Projects;
 import org.hito.project.register.ReleaseCondition;
 import org.hito.project.register.GateResult;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.InAppNotifications;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
@@ -45,7 +45,7 @@ public class DecideGate {
     private final GateDecisions decisions;
     private final GateDeciders deciders;
     private final DropObsoleteConditions dropObsoleteConditions;
-    private final Notices notices;
+    private final InAppNotifications inAppNotifications;
     private final AuditLog auditLog;
     private final Clock clock;
     private final ObjectProvider<ReleaseCondition> conditions;
@@ -59,7 +59,7 @@ public class DecideGate {
             GateDecisions decisions,
             GateDeciders deciders,
             DropObsoleteConditions dropObsoleteConditions,
-            Notices notices,
+            InAppNotifications inAppNotifications,
             AuditLog auditLog,
             Clock clock,
             ObjectProvider<ReleaseCondition> conditions) {
@@ -71,7 +71,7 @@ public class DecideGate {
         this.decisions = decisions;
         this.deciders = deciders;
         this.dropObsoleteConditions = dropObsoleteConditions;
-        this.notices = notices;
+        this.inAppNotifications = inAppNotifications;
         this.auditLog = auditLog;
         this.clock = clock;
         this.conditions = conditions;
@@ -162,8 +162,8 @@ public class DecideGate {
         if (rule == null || rule == GateRule.DIRECTOR || rule == GateRule.NOBODY_ELSE) {
             return;
         }
-        notices.put(
-                List.of(Notices.key(TeamRole.DIRECTOR.modelName(), project.initiative())),
+        inAppNotifications.put(
+                List.of(InAppNotifications.key(TeamRole.DIRECTOR.modelName(), project.initiative())),
                 "project.gate-decided",
                 Map.of(
                         "name",

@@ -134,6 +134,6 @@ class ProjectCouncilListener {
      * state.
      */
     private void sendGateMessage(String message, UUID project) {
-        processes.tell(message, ProjectModels.GATE, project.toString(), Map.of());
+        processes.sendMessage(message, ProjectModels.GATE, project.toString(), Map.of());
     }
 }

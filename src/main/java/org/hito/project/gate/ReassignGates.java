@@ -11,7 +11,7 @@ import org.hito.project.register.Project;
 import org.hito.project.register.ProjectModels;
 import org.hito.project.register.ProjectAuditWriter;
 import org.hito.project.register.Projects;
-import org.hito.workflow.task.InboxTasks;
+import org.hito.workflow.task.TaskOperations;
 import org.hito.workflow.task.TaskRow;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
@@ -25,12 +25,12 @@ import org.springframework.transaction.annotation.Transactional;
 @Component
 public class ReassignGates {
 
-    private final InboxTasks tasks;
+    private final TaskOperations tasks;
     private final Projects projects;
     private final GateDeciders deciders;
     private final AuditLog auditLog;
 
-    ReassignGates(InboxTasks tasks, Projects projects, GateDeciders deciders, AuditLog auditLog) {
+    ReassignGates(TaskOperations tasks, Projects projects, GateDeciders deciders, AuditLog auditLog) {
         this.tasks = tasks;
         this.projects = projects;
         this.deciders = deciders;
@@ -63,7 +63,7 @@ public class ReassignGates {
     private void reassign(TaskRow task) {
         Project project = projects.get(UUID.fromString(task.businessKey()));
         Decider decider = deciders.of(project);
-        if (tasks.address(task, decider.keys())) {
+        if (tasks.changeAudience(task, decider.keys())) {
             auditLog.record(ProjectAuditWriter.of(project, "project.gate-passed-on")
                     .with("gate", project.gate().name())
                     .with("gateDecider", decider.rule().name()));

@@ -25,7 +25,7 @@ import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.InboxTasks;
+import org.hito.workflow.task.TaskOperations;
 import org.springframework.core.annotation.Order;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -48,7 +48,7 @@ public class ChangeWorkingGroup
     private final Projects projects;
     private final VotersOnProject voters;
     private final People people;
-    private final InboxTasks tasks;
+    private final TaskOperations tasks;
     private final AuditLog auditLog;
     private final Candidates candidates;
     private final JsonMapper json;
@@ -59,7 +59,7 @@ public class ChangeWorkingGroup
             Projects projects,
             VotersOnProject voters,
             People people,
-            InboxTasks tasks,
+            TaskOperations tasks,
             AuditLog auditLog,
             Candidates candidates,
             JsonMapper json) {
@@ -105,7 +105,7 @@ public class ChangeWorkingGroup
         List<UUID> joined = others(group, before);
         mustNotVote(group, joined);
         groups.change(group);
-        tasks.giveBack(left, "group", id);
+        tasks.releaseClaims(left, "group", id);
         auditLog.record(entry(group, "project.group-changed")
                 .with("was", before.theme())
                 .with("joined", texts(joined))

@@ -22,7 +22,7 @@ class ExpenseRules {
 
     List<FieldError> check(Project project, Answers answers) {
         List<FieldError> errors = new ArrayList<>(noMoneyToFirms.check(project, answers));
-        errors.addAll(answers.notAhead("spentOn", calendar));
+        errors.addAll(answers.notInFuture("spentOn", calendar));
         errors.addAll(answers.notBefore(
                 "spentOn", calendar.dayOf(project.budget().since().orElse(project.proposedAt()))));
         return errors;

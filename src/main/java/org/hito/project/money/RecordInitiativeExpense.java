@@ -107,7 +107,7 @@ public class RecordInitiativeExpense implements FormCommand<Initiative, RecordIn
     }
 
     @Override
-    public TaskForms.Handed adjust(TaskForms.Handed form, Initiative initiative) {
+    public TaskForms.PreparedForm adjust(TaskForms.PreparedForm form, Initiative initiative) {
         List<FormOption> options = new ArrayList<>();
         Map<String, String> currencies = new LinkedHashMap<>();
         for (ExpenseSources.Source source : sources.of(initiative.id())) {

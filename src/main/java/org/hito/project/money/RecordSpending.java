@@ -105,7 +105,7 @@ public class RecordSpending implements FormCommand<Project, Spending>, SubjectLo
     }
 
     @Override
-    public TaskForms.Handed adjust(TaskForms.Handed form, Project project) {
+    public TaskForms.PreparedForm adjust(TaskForms.PreparedForm form, Project project) {
         return changes.adjust(form, project.initiative());
     }
 

@@ -148,7 +148,7 @@ public class ProposeProjectStart
     }
 
     @Override
-    public StartFormPage.Around layout(StartFormPage.Around standard, Initiative initiative, Model model) {
+    public StartFormPage.PageLayout layout(StartFormPage.PageLayout standard, Initiative initiative, Model model) {
         return initiativeAccess.seesMoreThanName(initiative) ? standard : standard.back("/projects", initiative.name());
     }
 

@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Map;
 import org.hito.identity.People;
 import org.hito.identity.Role;
-import org.hito.workflow.task.AwaitedAct;
-import org.hito.workflow.task.AwaitedActs;
+import org.hito.workflow.task.PendingAction;
+import org.hito.workflow.task.PendingActions;
 import org.springframework.stereotype.Component;
 
 /** Warns administrators on their start page that the configured gate decider cannot decide. */
 @Component
-class GateDeciderPendingActions implements AwaitedActs {
+class GateDeciderPendingActions implements PendingActions {
 
     private final SeparationOfDuties byTwo;
     private final People people;
@@ -21,10 +21,10 @@ class GateDeciderPendingActions implements AwaitedActs {
     }
 
     @Override
-    public List<AwaitedAct> mine() {
+    public List<PendingAction> mine() {
         return people.current().has(Role.ADMINISTRATOR)
                 ? byTwo.deciderProblem().stream()
-                        .map(it -> new AwaitedAct(
+                        .map(it -> new PendingAction(
                                 "project.gate-decider." + it, Map.of("person", byTwo.name()), "/community"))
                         .toList()
                 : List.of();

@@ -20,7 +20,7 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.InAppNotifications;
 import org.springframework.stereotype.Component;
 
 /**
@@ -75,7 +75,7 @@ public class GateDeciders {
     }
 
     private static Decider director(GateRule rule, Initiative initiative) {
-        return new Decider(rule, Set.of(initiative.directing()), List.of(Notices.key("director", initiative.id())));
+        return new Decider(rule, Set.of(initiative.directing()), List.of(InAppNotifications.key("director", initiative.id())));
     }
 
     private Optional<Decider> named(Collection<UUID> had) {
@@ -109,6 +109,6 @@ public class GateDeciders {
         return new Decider(
                 rule,
                 people,
-                people.stream().map(it -> Notices.key("owner", it)).sorted().toList());
+                people.stream().map(it -> InAppNotifications.key("owner", it)).sorted().toList());
     }
 }

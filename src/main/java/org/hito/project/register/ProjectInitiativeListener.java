@@ -10,7 +10,7 @@ import org.hito.initiative.InitiativeResumed;
 import org.hito.initiative.ClosureOutcome;
 import org.hito.initiative.ClosureOutcomes;
 import org.hito.workflow.engine.Processes;
-import org.hito.workflow.task.InboxTasks;
+import org.hito.workflow.task.TaskOperations;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -22,13 +22,13 @@ class ProjectInitiativeListener {
 
     private final Projects projects;
     private final Processes processes;
-    private final InboxTasks tasks;
+    private final TaskOperations tasks;
     private final ClosureOutcomes settled;
     private final AuditLog auditLog;
     private final Clock clock;
 
     ProjectInitiativeListener(
-            Projects projects, Processes processes, InboxTasks tasks, ClosureOutcomes settled, AuditLog auditLog, Clock clock) {
+            Projects projects, Processes processes, TaskOperations tasks, ClosureOutcomes settled, AuditLog auditLog, Clock clock) {
         this.projects = projects;
         this.processes = processes;
         this.tasks = tasks;
@@ -65,7 +65,7 @@ class ProjectInitiativeListener {
                     how != null && how.fate() == ClosureOutcome.Fate.HANDED_OVER
                             ? ProjectAuditWriter.moved(project, "project.handed-over").with("keeper", how.keeper())
                             : ProjectAuditWriter.moved(project, "project.ended-with-initiative"));
-            processes.tell("initiative.withdrawn", ProjectModels.GATING, id.toString(), Map.of());
+            processes.sendMessage("initiative.withdrawn", ProjectModels.GATING, id.toString(), Map.of());
         }
     }
 }

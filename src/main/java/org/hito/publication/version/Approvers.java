@@ -8,7 +8,7 @@ import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.initiative.Initiatives;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.InAppNotifications;
 import org.springframework.stereotype.Component;
 
 /**
@@ -32,7 +32,7 @@ public class Approvers {
     public List<String> of(PageVersion version) {
         UUID body = initiatives.get(version.initiative()).body();
         if (body != null) {
-            String chair = Notices.key("chair", body);
+            String chair = InAppNotifications.key("chair", body);
             Set<UUID> seated = holders.of(List.of(chair));
             if (!seated.isEmpty() && !seated.contains(version.preparedBy())) {
                 return List.of(chair);
@@ -41,7 +41,7 @@ public class Approvers {
         return people.having(Role.ADMINISTRATOR).stream()
                 .map(PersonView::id)
                 .filter(it -> !it.equals(version.preparedBy()))
-                .map(it -> Notices.key("owner", it))
+                .map(it -> InAppNotifications.key("owner", it))
                 .toList();
     }
 

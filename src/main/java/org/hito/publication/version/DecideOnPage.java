@@ -8,7 +8,7 @@ import java.util.UUID;
 import org.hito.platform.CurrentUser;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.StateConflict;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.InAppNotifications;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -22,14 +22,14 @@ public class DecideOnPage {
 
     private final VersionTable table;
     private final VersionAuditWriter auditLog;
-    private final Notices notices;
+    private final InAppNotifications inAppNotifications;
     private final CurrentUser currentUser;
     private final Clock clock;
 
-    DecideOnPage(VersionTable table, VersionAuditWriter auditLog, Notices notices, CurrentUser currentUser, Clock clock) {
+    DecideOnPage(VersionTable table, VersionAuditWriter auditLog, InAppNotifications inAppNotifications, CurrentUser currentUser, Clock clock) {
         this.table = table;
         this.auditLog = auditLog;
-        this.notices = notices;
+        this.inAppNotifications = inAppNotifications;
         this.currentUser = currentUser;
         this.clock = clock;
     }
@@ -68,8 +68,8 @@ public class DecideOnPage {
     }
 
     private void notifyDirector(String event, PageVersion it, String path) {
-        notices.put(
-                List.of(Notices.key("director", it.initiative())),
+        inAppNotifications.put(
+                List.of(InAppNotifications.key("director", it.initiative())),
                 event,
                 Map.of("number", it.number(), "path", path),
                 it.initiative());

@@ -7,7 +7,7 @@ import java.util.UUID;
 import org.hito.initiative.Initiative;
 import org.hito.operation.year.VisibleYears;
 import org.hito.operation.year.OperatingYear;
-import org.hito.workflow.prefill.GivenAnswers;
+import org.hito.workflow.prefill.FormAnswerSource;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
@@ -21,12 +21,12 @@ class PublicPagePrefill {
     /** The longest text that is prefilled. A longer one must be rewritten for the page. */
     private static final int READABLE = 2000;
 
-    private final List<GivenAnswers> given;
+    private final List<FormAnswerSource> given;
     private final VisibleYears years;
     private final MessageSource texts;
     private final JsonMapper json;
 
-    PublicPagePrefill(List<GivenAnswers> given, VisibleYears years, MessageSource texts, JsonMapper json) {
+    PublicPagePrefill(List<FormAnswerSource> given, VisibleYears years, MessageSource texts, JsonMapper json) {
         this.given = given;
         this.years = years;
         this.texts = texts;

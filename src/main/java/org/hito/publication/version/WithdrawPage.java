@@ -122,7 +122,7 @@ public class WithdrawPage implements ButtonCommand<PageVersion, PageVersion> {
         table.updateStatus(it.id(), VersionStatus.WITHDRAWN, by, now, null);
         auditLog.record("publication.withdrawn", it, now);
         if (it.status() == VersionStatus.TO_APPROVE) {
-            processes.tell(WITHDRAWN, SubmitPage.PROCESS, it.id().toString(), Map.of());
+            processes.sendMessage(WITHDRAWN, SubmitPage.PROCESS, it.id().toString(), Map.of());
         }
     }
 }

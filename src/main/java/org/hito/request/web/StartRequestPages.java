@@ -13,7 +13,7 @@ import org.hito.request.RequestTypes;
 import org.hito.request.StartRequest;
 import org.hito.workflow.engine.StartableProcess;
 import org.hito.workflow.task.StartFormPage;
-import org.hito.workflow.task.StartFormPage.Around;
+import org.hito.workflow.task.StartFormPage.PageLayout;
 import org.hito.workflow.task.StartForms;
 import org.hito.workflow.task.TaskForms;
 import org.springframework.context.MessageSource;
@@ -35,7 +35,7 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 @RequestMapping(StartRequest.PAGE)
 class StartRequestPages {
 
-    private record Start(TaskForms.Handed form, Around around) {}
+    private record Start(TaskForms.PreparedForm form, PageLayout around) {}
 
     private final RequestTypes types;
     private final StartForms forms;
@@ -100,11 +100,11 @@ class StartRequestPages {
         StartableProcess process = types.require(type, initiative);
         String list = "/initiatives/" + initiative + "/requests";
         String path = list + "/new/" + process.key();
-        Around.Crumb back =
-                new Around.Crumb(list, messages.getMessage("requests.title", null, LocaleContextHolder.getLocale()));
+        PageLayout.Crumb back =
+                new PageLayout.Crumb(list, messages.getMessage("requests.title", null, LocaleContextHolder.getLocale()));
         return new Start(
                 forms.blank(process, initiative),
-                new Around("requests.new", null, "requests.new.do", types.name(process), path, true, back, initiative)
+                new PageLayout("requests.new", null, "requests.new.do", types.name(process), path, true, back, initiative)
                         .keepingDraftsAt(path + "/draft"));
     }
 }

@@ -15,7 +15,7 @@ import org.hito.council.round.RoundClosed;
 import org.hito.council.rule.Outcome;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.indicator.Indicators;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.InAppNotifications;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -30,15 +30,15 @@ class BaselineDecisionListener implements Recallable {
     private final BaselineChanges changes;
     private final Indicators indicators;
     private final SupersededDecisions supersededDecisions;
-    private final Notices notices;
+    private final InAppNotifications inAppNotifications;
     private final AuditLog auditLog;
 
     BaselineDecisionListener(
-            BaselineChanges changes, Indicators indicators, SupersededDecisions supersededDecisions, Notices notices, AuditLog auditLog) {
+            BaselineChanges changes, Indicators indicators, SupersededDecisions supersededDecisions, InAppNotifications inAppNotifications, AuditLog auditLog) {
         this.changes = changes;
         this.indicators = indicators;
         this.supersededDecisions = supersededDecisions;
-        this.notices = notices;
+        this.inAppNotifications = inAppNotifications;
         this.auditLog = auditLog;
     }
 
@@ -78,9 +78,9 @@ class BaselineDecisionListener implements Recallable {
                 .with("day", it.baseline().on().toString())
                 .with("source", it.baseline().source());
         auditLog.record(adopted ? entry.with("allTargets", it.auditTargets()) : entry);
-        notices.put(
+        inAppNotifications.put(
                 TEAM.stream()
-                        .map(role -> Notices.key(role, indicator.initiative()))
+                        .map(role -> InAppNotifications.key(role, indicator.initiative()))
                         .toList(),
                 event,
                 Map.of("indicator", indicator.name(), "path", "/indicators/" + indicator.id()),

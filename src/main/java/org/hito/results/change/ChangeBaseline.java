@@ -75,7 +75,7 @@ public class ChangeBaseline implements FormCommand<Indicator, None> {
     }
 
     @Override
-    public TaskForms.Handed adjust(TaskForms.Handed form, Indicator indicator) {
+    public TaskForms.PreparedForm adjust(TaskForms.PreparedForm form, Indicator indicator) {
         return form.offering(form.schema().inUnit(indicator.unit()));
     }
 
@@ -130,7 +130,7 @@ public class ChangeBaseline implements FormCommand<Indicator, None> {
 
     /** The new baseline's date must follow the current one's and must not be in the future. */
     private List<FieldError> wrong(Indicator indicator, Answers answers) {
-        List<FieldError> errors = new ArrayList<>(answers.notAhead("baselineDate", calendar));
+        List<FieldError> errors = new ArrayList<>(answers.notInFuture("baselineDate", calendar));
         answers.day("baselineDate").ifPresent(it -> errors.addAll(TargetDateValidator.after(it, answers)));
         Baseline running = indicator.baseline();
         if (running != null) {

@@ -16,7 +16,7 @@ import org.hito.platform.CurrentUser;
 import org.hito.register.RowCorrections;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.indicator.Indicators;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.InAppNotifications;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -34,7 +34,7 @@ class IndicatorDecisionListener implements Recallable {
     private final Indicators indicators;
     private final RowCorrections register;
     private final SupersededDecisions supersededDecisions;
-    private final Notices notices;
+    private final InAppNotifications inAppNotifications;
     private final CurrentUser currentUser;
     private final AuditLog auditLog;
     private final JsonMapper json;
@@ -44,7 +44,7 @@ class IndicatorDecisionListener implements Recallable {
             Indicators indicators,
             RowCorrections indicatorCorrectionRegister,
             SupersededDecisions supersededDecisions,
-            Notices notices,
+            InAppNotifications inAppNotifications,
             CurrentUser currentUser,
             AuditLog auditLog,
             JsonMapper json) {
@@ -52,7 +52,7 @@ class IndicatorDecisionListener implements Recallable {
         this.indicators = indicators;
         this.register = indicatorCorrectionRegister;
         this.supersededDecisions = supersededDecisions;
-        this.notices = notices;
+        this.inAppNotifications = inAppNotifications;
         this.currentUser = currentUser;
         this.auditLog = auditLog;
         this.json = json;
@@ -93,8 +93,8 @@ class IndicatorDecisionListener implements Recallable {
                 return true;
             });
         }
-        notices.put(
-                TEAM.stream().map(role -> Notices.key(role, initiative)).toList(),
+        inAppNotifications.put(
+                TEAM.stream().map(role -> InAppNotifications.key(role, initiative)).toList(),
                 event,
                 Map.of("indicator", indicator.name(), "path", "/initiatives/" + initiative + "/results"),
                 initiative);

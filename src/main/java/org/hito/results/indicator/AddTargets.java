@@ -39,7 +39,7 @@ public class AddTargets implements FormCommand<Indicator, None> {
     }
 
     @Override
-    public TaskForms.Handed adjust(TaskForms.Handed form, Indicator indicator) {
+    public TaskForms.PreparedForm adjust(TaskForms.PreparedForm form, Indicator indicator) {
         return form.offering(form.schema().inUnit(indicator.unit()));
     }
 

@@ -110,14 +110,14 @@ public class DefineIndicator implements FormCommand<Initiative, Indicator>, Subj
 
     /** The link can give the name that a plan or a project uses, followed by the unit in brackets. */
     @Override
-    public TaskForms.Handed preselect(TaskForms.Handed handed, Initiative initiative, Target target) {
+    public TaskForms.PreparedForm preselect(TaskForms.PreparedForm preparedForm, Initiative initiative, Target target) {
         String name = target.parameter("name");
         if (name == null || name.isBlank()) {
-            return handed;
+            return preparedForm;
         }
-        ObjectNode known = handed.data().deepCopy().put("name", name.strip());
+        ObjectNode known = preparedForm.data().deepCopy().put("name", name.strip());
         Matcher unit = UNIT.matcher(name.strip());
-        return handed.about(name.strip(), unit.find() ? known.put("unit", unit.group(1)) : known);
+        return preparedForm.about(name.strip(), unit.find() ? known.put("unit", unit.group(1)) : known);
     }
 
     @Override
@@ -160,7 +160,7 @@ public class DefineIndicator implements FormCommand<Initiative, Indicator>, Subj
     }
 
     private List<FieldError> wrong(UUID initiative, Answers answers) {
-        List<FieldError> errors = new ArrayList<>(answers.notAhead("baselineDate", calendar));
+        List<FieldError> errors = new ArrayList<>(answers.notInFuture("baselineDate", calendar));
         answers.text("name").ifPresent(it -> errors.addAll(indicators.nameTaken(initiative, it)));
         answers.day("baselineDate").ifPresent(it -> errors.addAll(TargetDateValidator.after(it, answers)));
         return errors;

@@ -39,7 +39,7 @@ public class FreezeBaseline implements FormCommand<Indicator, None> {
     }
 
     @Override
-    public TaskForms.Handed adjust(TaskForms.Handed form, Indicator indicator) {
+    public TaskForms.PreparedForm adjust(TaskForms.PreparedForm form, Indicator indicator) {
         return form.offering(form.schema().inUnit(indicator.unit()));
     }
 
@@ -57,7 +57,7 @@ public class FreezeBaseline implements FormCommand<Indicator, None> {
     @Override
     public None execute(Indicator indicator, FormInput input) {
         Baseline baseline = input.validate(
-                        FreezeBaselineForm.class, answers -> answers.notAhead("baselineDate", calendar))
+                        FreezeBaselineForm.class, answers -> answers.notInFuture("baselineDate", calendar))
                 .read();
         table.freeze(indicator.id(), indicator.running().number(), baseline);
         auditLog.frozen(indicator, baseline);

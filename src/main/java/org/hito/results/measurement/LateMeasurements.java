@@ -107,7 +107,7 @@ public class LateMeasurements {
     /** Ends the open task, because the indicator was measured without it or is annulled. */
     public void cancelTask(UUID indicator) {
         if (table.remove(indicator)) {
-            processes.tell(MEASURED, PROCESS, indicator.toString(), Map.of());
+            processes.sendMessage(MEASURED, PROCESS, indicator.toString(), Map.of());
         }
     }
 

@@ -82,7 +82,7 @@ class MeasurementRegister {
 
     /** An imported measurement, or one from before the baseline was frozen, may precede the baseline. No other may be moved there. */
     private List<FieldError> check(StoredRow row, Answers answers) {
-        List<FieldError> errors = new ArrayList<>(answers.notAhead(DAY, calendar));
+        List<FieldError> errors = new ArrayList<>(answers.notInFuture(DAY, calendar));
         answers.text(INDICATOR)
                 .filter(id -> isMoved(row, id, answers.text(DAY).orElse("")))
                 .map(id -> series(row, indicators.visible(UUID.fromString(id))).baseline())

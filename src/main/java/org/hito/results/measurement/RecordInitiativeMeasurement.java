@@ -70,7 +70,7 @@ public class RecordInitiativeMeasurement implements FormCommand<Initiative, Meas
     }
 
     @Override
-    public TaskForms.Handed adjust(TaskForms.Handed form, Initiative initiative) {
+    public TaskForms.PreparedForm adjust(TaskForms.PreparedForm form, Initiative initiative) {
         List<Indicator> all = indicators.all(initiative.id());
         FormSchema schema = withUnits(form.schema().withChoice(INDICATOR, options(all)), all);
         return form.offering(

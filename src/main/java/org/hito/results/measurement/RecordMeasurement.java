@@ -85,7 +85,7 @@ public class RecordMeasurement implements FormCommand<Indicator, Measurement> {
     }
 
     @Override
-    public TaskForms.Handed adjust(TaskForms.Handed form, Indicator indicator) {
+    public TaskForms.PreparedForm adjust(TaskForms.PreparedForm form, Indicator indicator) {
         return form.offering(form.schema().inUnit(indicator.unit()));
     }
 

@@ -69,7 +69,7 @@ public class Assignees {
     }
 
     /** Returns a warning for each unknown or empty group and each unknown person in these files. Unreadable files are skipped. */
-    public List<ModelFault> notices(Map<String, byte[]> files) {
+    public List<ModelFault> warnings(Map<String, byte[]> files) {
         return AssignmentCheck.unavailable(
                 files, key -> !members(key).isEmpty(), name -> person(name).isPresent());
     }

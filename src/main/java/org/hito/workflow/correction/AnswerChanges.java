@@ -17,24 +17,24 @@ public final class AnswerChanges {
     /** Returns an empty object if nothing differs. An added or removed row is reported field by field. */
     public static ObjectNode between(ObjectNode before, ObjectNode after) {
         AnswerChanges changes = new AnswerChanges();
-        changes.look("", before, after);
+        changes.compare("", before, after);
         return changes.found;
     }
 
-    private void look(String path, @Nullable JsonNode before, @Nullable JsonNode after) {
+    private void compare(String path, @Nullable JsonNode before, @Nullable JsonNode after) {
         if (before instanceof ObjectNode || after instanceof ObjectNode) {
             Set<String> names = new LinkedHashSet<>(names(before));
             names.addAll(names(after));
-            names.forEach(name -> look(
+            names.forEach(name -> compare(
                     path.isEmpty() ? name : path + "." + name,
                     before == null ? null : before.get(name),
                     after == null ? null : after.get(name)));
         } else if (hasRows(before) || hasRows(after)) {
             for (int i = 0; i < Math.max(size(before), size(after)); i++) {
-                look(path + "[" + i + "]", before == null ? null : before.get(i), after == null ? null : after.get(i));
+                compare(path + "[" + i + "]", before == null ? null : before.get(i), after == null ? null : after.get(i));
             }
-        } else if (!said(before).equals(said(after))) {
-            found.putObject(path).set("before", said(before)).set("after", said(after));
+        } else if (!orNullNode(before).equals(orNullNode(after))) {
+            found.putObject(path).set("before", orNullNode(before)).set("after", orNullNode(after));
         }
     }
 
@@ -50,7 +50,7 @@ public final class AnswerChanges {
         return node == null ? 0 : node.size();
     }
 
-    private static JsonNode said(@Nullable JsonNode node) {
+    private static JsonNode orNullNode(@Nullable JsonNode node) {
         return node == null ? JsonNodeFactory.instance.nullNode() : node;
     }
 }

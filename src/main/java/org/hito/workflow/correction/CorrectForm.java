@@ -43,7 +43,7 @@ public class CorrectForm {
     private final FormEntries entries;
     private final TaskForms forms;
     private final ProcessAnswers answers;
-    private final CorrectionGrounds reason;
+    private final CorrectionReasonField reason;
     private final ApplicationEventPublisher events;
     private final AuditLog auditLog;
     private final CurrentUser currentUser;
@@ -57,7 +57,7 @@ public class CorrectForm {
             FormEntries entries,
             TaskForms forms,
             ProcessAnswers answers,
-            CorrectionGrounds reason,
+            CorrectionReasonField reason,
             ApplicationEventPublisher events,
             AuditLog auditLog,
             CurrentUser currentUser,
@@ -79,23 +79,23 @@ public class CorrectForm {
     }
 
     /** Returns those of the tasks that the current user could do today if they were still open. */
-    public Set<String> mine(Collection<String> tasks) {
+    public Set<String> doableByCurrentUser(Collection<String> tasks) {
         return myTasks.doable(tasks);
     }
 
     /** Whether the form's effects can be reapplied with other answers. */
-    public boolean follows(String form) {
+    public boolean supportsCorrection(String form) {
         return forms.correctable(form);
     }
 
     /** Returns the form with its current answers and an extra field for the reason. */
-    public TaskForms.Handed handed(FormEntry entry) {
-        return handed(entry, handle.finished(entry.task()));
+    public TaskForms.PreparedForm correctionForm(FormEntry entry) {
+        return correctionForm(entry, handle.finished(entry.task()));
     }
 
-    private TaskForms.Handed handed(FormEntry entry, HandleTask.Finished task) {
+    private TaskForms.PreparedForm correctionForm(FormEntry entry, HandleTask.Finished task) {
         // The second id keeps this draft apart from that of a command with the same form.
-        return reason.askedIn(task.handed()).on(new Topic(entry.initiative(), entry.initiative()));
+        return reason.addTo(task.handed()).on(new Topic(entry.initiative(), entry.initiative()));
     }
 
     /**
@@ -106,9 +106,9 @@ public class CorrectForm {
     @Transactional(propagation = Propagation.MANDATORY)
     public String execute(FormEntry before, ObjectNode sent) {
         HandleTask.Finished task = handle.finished(before.task());
-        TaskForms.Handed handed = handed(before, task);
-        FormSubmission.Accepted accepted = forms.accept(task.row(), handed, sent);
-        String grounds = CorrectionGrounds.taken(accepted.data());
+        TaskForms.PreparedForm preparedForm = correctionForm(before, task);
+        FormSubmission.Accepted accepted = forms.accept(task.row(), preparedForm, sent);
+        String grounds = CorrectionReasonField.extract(accepted.data());
         ObjectNode after = (ObjectNode) json.readTree(accepted.data().toString());
         ObjectNode changes = AnswerChanges.between(before.data(), after);
         if (changes.isEmpty()) {
@@ -123,17 +123,17 @@ public class CorrectForm {
         if (!deciding.isEmpty()) {
             throw new StateConflict(
                     "problem.correction-decides-path",
-                    handed.schema().field(deciding.get(0)).orElseThrow().label());
+                    preparedForm.schema().field(deciding.get(0)).orElseThrow().label());
         }
-        forms.mustBeCorrectable(task.row(), handed, before.data(), after);
-        events.publishEvent(new AnswersCorrected(before, handed.schema(), after, grounds));
-        Map<String, Object> facts = forms.follow(task.row(), handed, after);
+        forms.mustBeCorrectable(task.row(), preparedForm, before.data(), after);
+        events.publishEvent(new AnswersCorrected(before, preparedForm.schema(), after, grounds));
+        Map<String, Object> facts = forms.runHandler(task.row(), preparedForm, after);
         if (!facts.isEmpty()) {
             throw new IllegalStateException("A gateway has read what " + before.form() + " answered");
         }
         UUID person = currentUser.person();
         Instant now = later(before.at());
-        entries.correct(before, handed.form(), after, grounds, person, now);
+        entries.correct(before, preparedForm.form(), after, grounds, person, now);
         auditLog.record(AuditEntry.of(
                         AuditStream.initiativeOrSystem(before.initiative()),
                         "task.corrected")
@@ -145,7 +145,7 @@ public class CorrectForm {
                 .with("grounds", grounds)
                 .with("data", changes)
                 .with("submittedAt", now.toString())
-                .reference(handed.form().reference())
+                .reference(preparedForm.form().reference())
                 .evidence(accepted.evidence()));
         return task.row().processDefinition();
     }

@@ -50,7 +50,7 @@ public class CorrectRecord
             String type, UUID id, String path, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UUID councilItem) {}
 
     /** A record's form as the page shows it, with the field for the reasons. */
-    public record CorrectionForm(TaskForms.Handed form, @Nullable UUID initiative) {}
+    public record CorrectionForm(TaskForms.PreparedForm form, @Nullable UUID initiative) {}
 
     private record Stored<R>(Correctable<R> type, R record) {
 
@@ -63,13 +63,13 @@ public class CorrectRecord
             return type.initiative(record);
         }
 
-        TaskForms.Handed form() {
-            TaskForms.Handed form = type.form(record);
+        TaskForms.PreparedForm form() {
+            TaskForms.PreparedForm form = type.form(record);
             return form.offering(form.schema().correcting(form.initial()));
         }
 
         /** A read-only field takes its value from the form, and is an error if it is sent. A stored value that no longer applies is dropped. */
-        ObjectNode overlay(TaskForms.Handed form, ObjectNode changes) {
+        ObjectNode overlay(TaskForms.PreparedForm form, ObjectNode changes) {
             Map<String, String> aliases = type.aliases(record);
             ObjectNode data = form.initial().deepCopy();
             form.schema().fields().stream().filter(FormField::readonly).forEach(it -> data.remove(it.key()));
@@ -113,7 +113,7 @@ public class CorrectRecord
     }
 
     /** The record's form with its stored values, for any reader of the record. Empty if it cannot be corrected. */
-    public Optional<TaskForms.Handed> stored(AnyRecord subject) {
+    public Optional<TaskForms.PreparedForm> stored(AnyRecord subject) {
         return subject.correctable() ? Optional.of(subject.apply(Stored::of).form()) : Optional.empty();
     }
 
@@ -123,7 +123,7 @@ public class CorrectRecord
     }
 
     /** Converts what the page has sent. A field that it left empty is cleared. */
-    public static RecordCorrection fromPage(TaskForms.Handed form, ObjectNode typed) {
+    public static RecordCorrection fromPage(TaskForms.PreparedForm form, ObjectNode typed) {
         ObjectNode data = typed.deepCopy();
         FormField.flatten(form.schema().fields()).stream()
                 .filter(it -> it.hasKey() && !it.readonly() && !data.has(it.key()))
@@ -145,13 +145,13 @@ public class CorrectRecord
         }
         check.validate();
         Stored<?> stored = subject.apply(Stored::of);
-        TaskForms.Handed form = stored.form();
+        TaskForms.PreparedForm form = stored.form();
         ObjectNode data = stored.overlay(form, changes);
         StaleForm.reject(askingGrounds(form), data.deepCopy().put(GROUNDS, grounds), null);
         return stored.correct(forms.input(form, data, stored.initiative()), grounds);
     }
 
-    private TaskForms.Handed askingGrounds(TaskForms.Handed form) {
+    private TaskForms.PreparedForm askingGrounds(TaskForms.PreparedForm form) {
         return form.asking(new FormSchema.ExtraQuestion(GROUNDS, text("part"), text("grounds"), text("help")));
     }
 

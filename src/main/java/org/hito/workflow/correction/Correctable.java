@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public interface Correctable<R> extends Annullable<R> {
 
     /** The record's form, with the stored values as its initial data. */
-    TaskForms.Handed form(R record);
+    TaskForms.PreparedForm form(R record);
 
     /** The initiative that owns the files in the form. */
     @Nullable

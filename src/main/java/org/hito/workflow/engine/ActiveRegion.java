@@ -89,7 +89,7 @@ class ActiveRegion implements RegionProblems {
     public List<Problem> problems() {
         SortedMap<String, String> details = new TreeMap<>();
         List<ModelFault> all = new ArrayList<>(faults);
-        all.addAll(assignees.notices(assigningModels));
+        all.addAll(assignees.warnings(assigningModels));
         for (ModelFault fault : all) {
             String detail = (fault.element() + " " + fault.message(LocaleContextHolder.getLocale())).strip();
             details.merge(fault.file(), detail, (first, second) -> first + " " + second);

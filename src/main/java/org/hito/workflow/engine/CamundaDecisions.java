@@ -49,7 +49,7 @@ class CamundaDecisions implements Decisions {
     private static final Pattern OF_THE_MOMENT = Pattern.compile("\\b(now|today)\\s*\\(");
 
     /** @param timeless whether its results are independent of the current time */
-    private record Known(DmnDecision table, boolean timeless) {}
+    private record ParsedTable(DmnDecision table, boolean timeless) {}
 
     private record Definition(String id, String key, int version) {
 
@@ -58,16 +58,16 @@ class CamundaDecisions implements Decisions {
         }
     }
 
-    private record Asked(Known decision, Map<String, Object> inputs) {}
+    private record CacheKey(ParsedTable decision, Map<String, Object> inputs) {}
 
     private final RepositoryService repository;
     private final ThreadLocal<List<Row>> applied = new ThreadLocal<>();
-    private final Map<String, Known> parsed = new ConcurrentHashMap<>();
+    private final Map<String, ParsedTable> parsed = new ConcurrentHashMap<>();
     private final JdbcClient jdbc;
     private final DmnEngine engine;
 
     /** Caches results, because a table gives the same result for the same inputs and pages repeat them often. */
-    private final ConcurrentLruCache<Asked, List<Row>> said = new ConcurrentLruCache<>(LATELY, this::rows);
+    private final ConcurrentLruCache<CacheKey, List<Row>> said = new ConcurrentLruCache<>(LATELY, this::rows);
 
     CamundaDecisions(RepositoryService repository, JdbcClient jdbc) {
         this.jdbc = jdbc;
@@ -100,14 +100,14 @@ class CamundaDecisions implements Decisions {
     @Override
     public Table latestWithDefaults(String decision, String resource, String key) {
         Definition definition = newest(decision);
-        Known deployed = known(definition);
+        ParsedTable deployed = known(definition);
         return inputs -> evaluate(
                 definition,
                 names(deployed.table, String.valueOf(inputs.get(key))) ? deployed : shipped(decision, resource),
                 inputs);
     }
 
-    private Known shipped(String decision, String resource) {
+    private ParsedTable shipped(String decision, String resource) {
         return parsed.computeIfAbsent(resource, it -> parse(new ClassPathResource(it), decision));
     }
 
@@ -176,7 +176,7 @@ class CamundaDecisions implements Decisions {
         }
     }
 
-    private Known known(Definition definition) {
+    private ParsedTable known(Definition definition) {
         return parsed.computeIfAbsent(
                 definition.id(), id -> parse(() -> repository.getDecisionModel(id), definition.key()));
     }
@@ -185,13 +185,13 @@ class CamundaDecisions implements Decisions {
         return evaluate(definition, known(definition), inputs);
     }
 
-    private Evaluation evaluate(Definition definition, Known known, Map<String, Object> inputs) {
-        Asked asked = new Asked(known, Collections.unmodifiableMap(new LinkedHashMap<>(inputs)));
+    private Evaluation evaluate(Definition definition, ParsedTable known, Map<String, Object> inputs) {
+        CacheKey asked = new CacheKey(known, Collections.unmodifiableMap(new LinkedHashMap<>(inputs)));
         return new Evaluation(
                 definition.key(), definition.version(), asked.inputs, known.timeless ? said.get(asked) : rows(asked));
     }
 
-    private List<Row> rows(Asked asked) {
+    private List<Row> rows(CacheKey asked) {
         try {
             engine.evaluateDecisionTable(asked.decision.table, asked.inputs);
             List<Row> rows = applied.get();
@@ -201,10 +201,10 @@ class CamundaDecisions implements Decisions {
         }
     }
 
-    private Known parse(InputStreamSource source, String decision) {
+    private ParsedTable parse(InputStreamSource source, String decision) {
         try (InputStream stream = source.getInputStream()) {
             byte[] model = stream.readAllBytes();
-            return new Known(
+            return new ParsedTable(
                     acceptingAnyNumber(engine.parseDecision(decision, new ByteArrayInputStream(model))),
                     isTimeless(new String(model, StandardCharsets.UTF_8)));
         } catch (IOException e) {

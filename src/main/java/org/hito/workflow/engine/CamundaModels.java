@@ -171,16 +171,16 @@ class CamundaModels implements Models {
         return labelled(processDefinitionId, ModelSteps.ends(model(processDefinitionId), elementId), locale);
     }
 
-    private List<Next> labelled(String definitionId, List<ModelSteps.Ahead> ahead, Locale locale) {
+    private List<Next> labelled(String definitionId, List<ModelSteps.NextElement> ahead, Locale locale) {
         return ahead.stream()
                 .map(it -> new Next(
                         labelIn(definitionId, it.element(), locale),
-                        it.answer() == null ? null : answered(definitionId, it.answer(), locale)))
+                        it.answer() == null ? null : flowLabel(definitionId, it.answer(), locale)))
                 .toList();
     }
 
     /** Labels a flow with its gateway's question, because the user doing the task has not read the diagram. */
-    private String answered(String definitionId, String flow, Locale locale) {
+    private String flowLabel(String definitionId, String flow, Locale locale) {
         SequenceFlow way = model(definitionId).getModelElementById(flow);
         String question = way.getSource().getName() == null
                 ? ""
@@ -189,10 +189,10 @@ class CamundaModels implements Models {
     }
 
     @Override
-    public List<String> ordinaryWay(String processDefinitionId, @Nullable String elementId) {
+    public List<String> defaultPath(String processDefinitionId, @Nullable String elementId) {
         return ways.computeIfAbsent(
                 processDefinitionId + "#" + elementId,
-                key -> ModelSteps.ordinaryWay(model(processDefinitionId), elementId));
+                key -> ModelSteps.defaultPath(model(processDefinitionId), elementId));
     }
 
     @Override

@@ -77,7 +77,7 @@ class CamundaProcesses implements Processes {
     }
 
     @Override
-    public boolean tell(String message, String process, String businessKey, Map<String, Object> facts) {
+    public boolean sendMessage(String message, String process, String businessKey, Map<String, Object> facts) {
         Optional<String> instance = runningInstance(process, businessKey);
         if (instance.isEmpty()) {
             return false;

@@ -23,7 +23,7 @@ final class DueTimers {
 
     @SuppressWarnings("rawtypes")
     static List<JobHandler> handlers() {
-        return List.of(new AtBoundary(), new OnTheWay());
+        return List.of(new BoundaryTimerHandler(), new IntermediateTimerHandler());
     }
 
     private static void mustBeDue(String element, ExecutionEntity execution, CommandContext context) {
@@ -45,7 +45,7 @@ final class DueTimers {
         }
     }
 
-    private static class AtBoundary extends TimerExecuteNestedActivityJobHandler {
+    private static class BoundaryTimerHandler extends TimerExecuteNestedActivityJobHandler {
 
         @Override
         public void execute(
@@ -55,7 +55,7 @@ final class DueTimers {
         }
     }
 
-    private static class OnTheWay extends TimerCatchIntermediateEventJobHandler {
+    private static class IntermediateTimerHandler extends TimerCatchIntermediateEventJobHandler {
 
         @Override
         public void execute(

@@ -33,15 +33,15 @@ class EngineSettings extends AbstractCamundaConfiguration {
 
     @Override
     public void preInit(SpringProcessEngineConfiguration engine) {
-        parts(engine);
+        components(engine);
         history(engine);
-        doors(engine);
+        security(engine);
         jobs(engine);
     }
 
     @Override
     public void postInit(SpringProcessEngineConfiguration engine) {
-        ModelReader.giveTo(engine);
+        CachedSchemaBpmnParser.installIn(engine);
         releaseSqlFragments(engine.getSqlSessionFactory().getConfiguration());
     }
 
@@ -51,33 +51,33 @@ class EngineSettings extends AbstractCamundaConfiguration {
         statements.getSqlFragments().clear();
     }
 
-    private static void parts(ProcessEngineConfigurationImpl engine) {
+    private static void components(ProcessEngineConfigurationImpl engine) {
         engine.setIdGenerator(new StrongUuidGenerator());
         engine.setCmmnEnabled(false);
         engine.setDmnEnabled(true);
         engine.setStandaloneTasksEnabled(false);
         engine.setCustomSessionFactories(List.of(
-                ManagerInstead.of(TaskManager.class, PlainTasks::new),
-                ManagerInstead.of(ProcessDefinitionManager.class, KnownDefinitions::new)));
+                CustomManagerFactory.of(TaskManager.class, LightweightTaskManager::new),
+                CustomManagerFactory.of(ProcessDefinitionManager.class, CachingDefinitionManager::new)));
         engine.setTaskMetricsEnabled(false);
         engine.setTenantCheckEnabled(false);
         engine.setAuthorizationEnabled(false);
     }
 
     private void history(ProcessEngineConfigurationImpl engine) {
-        engine.setCustomHistoryLevels(List.of(new HistoryOfSteps()));
-        engine.setHistory(HistoryOfSteps.NAME);
-        engine.setHistoryEventHandler(new WrittenSteps(() -> beans.getBean(AuditLog.EngineHistory.class)));
-        engine.setHistoryEventProducer(new EventsOfSteps());
+        engine.setCustomHistoryLevels(List.of(new StepHistoryLevel()));
+        engine.setHistory(StepHistoryLevel.NAME);
+        engine.setHistoryEventHandler(new StepHistoryHandler(() -> beans.getBean(AuditLog.EngineHistory.class)));
+        engine.setHistoryEventProducer(new CachingHistoryEventProducer());
         engine.setEnforceHistoryTimeToLive(true);
-        // Nothing may be deleted before {@link EndedProcesses} has archived it, so no removal time is written either.
+        // Nothing may be deleted before {@link ProcessHistoryArchiver} has archived it, so no removal time is written either.
         engine.setHistoryCleanupEnabled(false);
         engine.setHistoryCleanupStrategy(ProcessEngineConfiguration.HISTORY_CLEANUP_STRATEGY_END_TIME_BASED);
         engine.setHistoryRemovalTimeStrategy(ProcessEngineConfiguration.HISTORY_REMOVAL_TIME_STRATEGY_NONE);
     }
 
     /** A person who can deploy a model must not be able to call arbitrary code. */
-    private void doors(SpringProcessEngineConfiguration engine) {
+    private void security(SpringProcessEngineConfiguration engine) {
         engine.setBeans(new ModelBeans(beans));
         engine.setEnableExpressionsInAdhocQueries(false);
         engine.setEnableExpressionsInStoredQueries(false);
@@ -94,8 +94,8 @@ class EngineSettings extends AbstractCamundaConfiguration {
 
     private void jobs(ProcessEngineConfigurationImpl engine) {
         engine.setCustomJobHandlers(DueTimers.handlers());
-        engine.setFailedJobCommandFactory(new JobFailures());
-        engine.setCustomIncidentHandlers(List.of(new JobIncidents(beans.getBeanProvider(AuditLog.class))));
+        engine.setFailedJobCommandFactory(new EarlyTimerRetryFactory());
+        engine.setCustomIncidentHandlers(List.of(new JobIncidentHandler(beans.getBeanProvider(AuditLog.class))));
         engine.setFailedJobRetryTimeCycle("PT10S,PT1M,PT10M,PT1H");
         engine.setJobExecutorAcquireByDueDate(true);
     }

@@ -104,7 +104,7 @@ public final class ModelFailure extends StateConflict {
 
     /** The incident is logged instead, without the user: a failed ballot must not reveal who cast the deciding vote. */
     @Override
-    public boolean refuses() {
+    public boolean countsAsRejection() {
         return false;
     }
 }

@@ -59,16 +59,16 @@ final class ModelSteps {
     }
 
     /** @param answer the id of the last named flow on the path, or null */
-    record Ahead(String element, @Nullable String answer) {}
+    record NextElement(String element, @Nullable String answer) {}
 
-    static List<Ahead> following(BpmnModelInstance model, String element) {
+    static List<NextElement> following(BpmnModelInstance model, String element) {
         return ahead(model, element).stream()
                 .filter(it -> !(model.getModelElementById(it.element()) instanceof EndEvent))
                 .toList();
     }
 
     /** Returns the named end events reached through a gateway's answer. Ends that are reached unconditionally are left out. */
-    static List<Ahead> ends(BpmnModelInstance model, String element) {
+    static List<NextElement> ends(BpmnModelInstance model, String element) {
         return ahead(model, element).stream()
                 .filter(it -> it.answer() != null
                         && model.getModelElementById(it.element()) instanceof EndEvent end
@@ -76,15 +76,15 @@ final class ModelSteps {
                 .toList();
     }
 
-    private static List<Ahead> ahead(BpmnModelInstance model, String element) {
-        List<Ahead> found = new ArrayList<>();
+    private static List<NextElement> ahead(BpmnModelInstance model, String element) {
+        List<NextElement> found = new ArrayList<>();
         if (model.getModelElementById(element) instanceof FlowNode node) {
             walk(node, null, new HashSet<>(), found);
         }
         return found;
     }
 
-    private static void walk(FlowNode from, @Nullable String answer, Set<String> seen, List<Ahead> found) {
+    private static void walk(FlowNode from, @Nullable String answer, Set<String> seen, List<NextElement> found) {
         for (SequenceFlow flow : from.getOutgoing()) {
             FlowNode to = flow.getTarget();
             String said = flow.getName() == null ? answer : flow.getId();
@@ -92,7 +92,7 @@ final class ModelSteps {
                 continue;
             }
             if (to instanceof UserTask || to instanceof CallActivity || to instanceof EndEvent) {
-                found.add(new Ahead(to.getId(), said));
+                found.add(new NextElement(to.getId(), said));
             } else {
                 walk(to, said, seen, found);
             }
@@ -100,7 +100,7 @@ final class ModelSteps {
     }
 
     /** @param element the element to start from, or null for the start event */
-    static List<String> ordinaryWay(BpmnModelInstance model, @Nullable String element) {
+    static List<String> defaultPath(BpmnModelInstance model, @Nullable String element) {
         List<FlowNode> nodes = element == null
                 ? model.getModelElementsByType(StartEvent.class).stream()
                         .filter(it -> it.getParentElement() instanceof Process
@@ -109,17 +109,17 @@ final class ModelSteps {
                         .toList()
                 : model.getModelElementById(element) instanceof FlowNode node ? List.of(node) : List.of();
         Set<FlowNode> walked = new LinkedHashSet<>();
-        nodes.forEach(it -> walkOrdinary(it, walked));
+        nodes.forEach(it -> walkDefaultPath(it, walked));
         return walked.stream()
                 .filter(UserTask.class::isInstance)
                 .map(FlowNode::getId)
                 .toList();
     }
 
-    private static void walkOrdinary(FlowNode from, Set<FlowNode> walked) {
+    private static void walkDefaultPath(FlowNode from, Set<FlowNode> walked) {
         if (walked.add(from)) {
             SequenceFlow usual = from instanceof ExclusiveGateway gateway ? gateway.getDefault() : null;
-            (usual == null ? from.getOutgoing() : List.of(usual)).forEach(it -> walkOrdinary(it.getTarget(), walked));
+            (usual == null ? from.getOutgoing() : List.of(usual)).forEach(it -> walkDefaultPath(it.getTarget(), walked));
         }
     }
 

@@ -87,7 +87,7 @@ public interface Models {
      *
      * @param elementId an element's id, or null for the start
      */
-    java.util.List<String> ordinaryWay(String processDefinitionId, @org.jspecify.annotations.Nullable String elementId);
+    java.util.List<String> defaultPath(String processDefinitionId, @org.jspecify.annotations.Nullable String elementId);
 
     /** Returns the ids of the sequence flows that were taken. */
     java.util.List<String> flowsWalked(Processes.ProcessNode node);

@@ -50,7 +50,7 @@ public class MomentsInUtc extends EngineMigration {
     @Override
     public void migrate(Context context) throws SQLException {
         Connection database = context.getConnection();
-        WrittenZones zones = WrittenZones.read(database, likely);
+        EngineTimeZones zones = EngineTimeZones.read(database, likely);
         if (zones.allUtc()) {
             return;
         }

@@ -20,7 +20,7 @@ public interface Processes {
     void startAt(String element, String process, String businessKey, Map<String, Object> facts);
 
     /** Sends a BPMN message to the process with this business key. Returns false if nothing is waiting for it. */
-    boolean tell(String message, String process, String businessKey, Map<String, Object> facts);
+    boolean sendMessage(String message, String process, String businessKey, Map<String, Object> facts);
 
     /** Ends the root instances with these business keys and deletes their tasks. A called instance ends only with its caller. */
     void end(String process, Collection<String> businessKeys);

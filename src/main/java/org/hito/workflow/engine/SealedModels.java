@@ -88,17 +88,17 @@ class SealedModels implements RecordDeclaration {
     }
 
     /** @param seq the sequence number of the audit entry that holds the hash */
-    private record Told(String sha256, long seq, String deployment) {}
+    private record LoggedHash(String sha256, long seq, String deployment) {}
 
     /** @param said the hash that the engine's table stored at deployment */
-    private record Whole(String deployment, @Nullable String said, @Nullable String sha256) {}
+    private record DeploymentHash(String deployment, @Nullable String said, @Nullable String sha256) {}
 
     /** The version hashes in the audit log, and the deployments that they cover. */
-    private record Sealed(Map<String, Told> models, List<String> deployments) {}
+    private record Sealed(Map<String, LoggedHash> models, List<String> deployments) {}
 
     /** Seals a deployment of the running transaction, whose audit entry cannot be read before the commit. */
     void seal(String deployment) {
-        Map<String, String> models = standing(null, deployment).getOrDefault(deployment, Map.of());
+        Map<String, String> models = currentHashes(null, deployment).getOrDefault(deployment, Map.of());
         auditLog.record(AuditEntry.of(AuditStream.MODELS, SEALED)
                 .with("count", models.size())
                 .with(DEPLOYMENT, deployment)
@@ -108,8 +108,8 @@ class SealedModels implements RecordDeclaration {
     /** Seals the deployments that an earlier version left unsealed, if they still match their audit entries. */
     void sealEarlier() {
         transaction.executeWithoutResult(status -> {
-            Map<String, Told> together = together();
-            whole(sealed(null).deployments).stream()
+            Map<String, LoggedHash> together = together();
+            deploymentHashes(sealed(null).deployments).stream()
                     .filter(it -> it.sha256 != null && together.containsKey(it.sha256))
                     .forEach(it -> seal(it.deployment));
         });
@@ -128,7 +128,7 @@ class SealedModels implements RecordDeclaration {
         List<Difference> found = new ArrayList<>();
         Set<String> told = new HashSet<>();
         Map<String, String> standing = new LinkedHashMap<>();
-        standing(asked, null).values().forEach(standing::putAll);
+        currentHashes(asked, null).values().forEach(standing::putAll);
         sealed.models.forEach((model, entry) -> {
             String now = standing.get(model);
             if (!entry.sha256.equals(now)) {
@@ -156,11 +156,11 @@ class SealedModels implements RecordDeclaration {
      * @param told deployments to skip, because a difference in one of their files is already reported
      */
     private List<Difference> together(Collection<String> told, Collection<String> sealed) {
-        Map<String, Told> together = together();
-        return whole(told).stream()
+        Map<String, LoggedHash> together = together();
+        return deploymentHashes(told).stream()
                 .filter(it -> it.sha256 == null || !together.containsKey(it.sha256))
                 .map(it -> {
-                    Told entry = it.said == null ? null : together.get(it.said);
+                    LoggedHash entry = it.said == null ? null : together.get(it.said);
                     return new Difference(
                             MODEL,
                             Map.of(DEPLOYMENT, it.deployment),
@@ -181,15 +181,15 @@ class SealedModels implements RecordDeclaration {
 
     /** @param asked key and version, or null for all */
     private Sealed sealed(@Nullable String asked) {
-        Map<String, Told> models = new TreeMap<>();
+        Map<String, LoggedHash> models = new TreeMap<>();
         List<String> deployments = new ArrayList<>();
-        told(AuditStream.MODELS, SEALED, (seq, data) -> {
+        readEntries(AuditStream.MODELS, SEALED, (seq, data) -> {
             deployments.add(data.path(DEPLOYMENT).asString(""));
             data.path(MODELS).properties().forEach(it -> {
                 if (asked == null || asked.equals(it.getKey())) {
                     models.put(
                             it.getKey(),
-                            new Told(
+                            new LoggedHash(
                                     it.getValue().asString(""),
                                     seq,
                                     data.path(DEPLOYMENT).asString("")));
@@ -200,17 +200,17 @@ class SealedModels implements RecordDeclaration {
     }
 
     /** Returns the logged hashes of all whole deployments. */
-    private Map<String, Told> together() {
-        Map<String, Told> all = new HashMap<>();
-        told(AuditStream.SYSTEM, "model.deployed", (seq, data) -> {
+    private Map<String, LoggedHash> together() {
+        Map<String, LoggedHash> all = new HashMap<>();
+        readEntries(AuditStream.SYSTEM, "model.deployed", (seq, data) -> {
             String sha256 = data.path(SHA256).asString("");
-            all.put(sha256, new Told(sha256, seq, ""));
+            all.put(sha256, new LoggedHash(sha256, seq, ""));
         });
         return all;
     }
 
     /** Skips corrupted entries; the check of their audit stream reports them. */
-    private void told(AuditStream stream, String event, BiConsumer<Long, JsonNode> reader) {
+    private void readEntries(AuditStream stream, String event, BiConsumer<Long, JsonNode> reader) {
         jdbc.sql(
                         """
                         SELECT e.seq, v.data FROM audit_entry e JOIN audit_value v USING (stream, seq)
@@ -227,7 +227,7 @@ class SealedModels implements RecordDeclaration {
     }
 
     /** Returns the SHA-256 of each file, by deployment and then by key and version. A missing file has no hash. */
-    private Map<String, Map<String, String>> standing(@Nullable String asked, @Nullable String deployment) {
+    private Map<String, Map<String, String>> currentHashes(@Nullable String asked, @Nullable String deployment) {
         Map<String, Map<String, String>> found = new HashMap<>();
         jdbc.sql(STANDING)
                 .param("name", ModelDeployment.NAME)
@@ -241,11 +241,11 @@ class SealedModels implements RecordDeclaration {
     }
 
     /** @param but the deployments to exclude */
-    private List<Whole> whole(Collection<String> but) {
+    private List<DeploymentHash> deploymentHashes(Collection<String> but) {
         return jdbc.sql(TOGETHER)
                 .param("name", ModelDeployment.NAME)
                 .param("but", but.toArray(String[]::new))
-                .query((row, n) -> new Whole(row.getString(1), row.getString(2), row.getString(3)))
+                .query((row, n) -> new DeploymentHash(row.getString(1), row.getString(2), row.getString(3)))
                 .list();
     }
 }

@@ -72,7 +72,7 @@ public class StepTimes {
      * @param waiting how many instances are waiting there now
      * @param since when the oldest of those arrived
      */
-    public record Taken(
+    public record StepDuration(
             String element,
             int left,
             @Nullable Duration median,
@@ -96,8 +96,8 @@ public class StepTimes {
     }
 
     /** @param keys the business keys of root processes, or null for all */
-    public List<Taken> of(String process, @Nullable Collection<String> keys) {
-        return asked(
+    public List<StepDuration> of(String process, @Nullable Collection<String> keys) {
+        return statement(
                         """
                         SELECT a.element, count(a.gone) AS gone, count(*) - count(a.gone) AS waiting,
                           percentile_cont(0.5) WITHIN GROUP (ORDER BY extract(epoch FROM a.gone - a.reached)) AS median,
@@ -109,7 +109,7 @@ public class StepTimes {
                                 + " GROUP BY a.element ORDER BY a.element",
                         process,
                         keys)
-                .query((row, n) -> new Taken(
+                .query((row, n) -> new StepDuration(
                         row.getString("element"),
                         row.getInt("gone"),
                         seconds(row, "median"),
@@ -123,7 +123,7 @@ public class StepTimes {
     public List<Stay> longest(
             String process, @Nullable String element, @Nullable Collection<String> keys, Instant now, int limit) {
         String ofStep = element == null ? "" : OF_STEP;
-        var asked = asked(
+        var asked = statement(
                         LONGEST.formatted(
                                 keys == null ? LONGEST_OF_EACH.formatted(AWAITED, ofStep) : AWAITED + OF_KEYS + ofStep,
                                 LONGEST_FIRST),
@@ -142,7 +142,7 @@ public class StepTimes {
                 .list();
     }
 
-    private JdbcClient.StatementSpec asked(String sql, String process, @Nullable Collection<String> keys) {
+    private JdbcClient.StatementSpec statement(String sql, String process, @Nullable Collection<String> keys) {
         var asked = jdbc.sql(sql).param("process", process);
         return keys == null ? asked : asked.param("keys", keys.toArray(String[]::new));
     }

@@ -52,7 +52,7 @@ public class StuckJobs {
     }
 
     /** Whether a stuck job blocks the process with this business key. */
-    public boolean hold(String process, Object businessKey) {
+    public boolean blocks(String process, Object businessKey) {
         return jdbc.sql(
                         """
                         SELECT EXISTS (SELECT 1 FROM act_ru_execution e JOIN act_re_procdef d ON d.id_ = e.proc_def_id_

@@ -17,7 +17,7 @@ import org.springframework.stereotype.Component;
 @Component
 public class TaskAssignments {
 
-    /** By element id. {@link WatchedTasks} fills it while the engine parses a model. */
+    /** By element id. {@link TaskWatcherPlugin} fills it while the engine parses a model. */
     static final PropertyMapKey<String, TaskAssignment> PROPERTY = new PropertyMapKey<>("hitoAssignments");
 
     private final RepositoryServiceImpl repository;

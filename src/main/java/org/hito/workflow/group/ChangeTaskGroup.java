@@ -72,7 +72,7 @@ public class ChangeTaskGroup implements FormCommand<TaskGroup, TaskGroup>, Versi
     }
 
     @Override
-    public TaskForms.Handed adjust(TaskForms.Handed form, TaskGroup group) {
+    public TaskForms.PreparedForm adjust(TaskForms.PreparedForm form, TaskGroup group) {
         return form.showing(List.of("key"));
     }
 

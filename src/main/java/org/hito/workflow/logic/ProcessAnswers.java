@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.repository.ProcessDefinition;
-import org.hito.workflow.prefill.GivenAnswers;
+import org.hito.workflow.prefill.FormAnswerSource;
 import org.hito.workflow.region.ConnectedModel;
 import org.hito.workflow.region.MemberCondition;
 import org.hito.workflow.region.OwnVariables;
@@ -39,7 +39,7 @@ public class ProcessAnswers {
 
     private final RepositoryService repository;
     private final FormEntries entries;
-    private final List<GivenAnswers> given;
+    private final List<FormAnswerSource> given;
     private final JdbcClient jdbc;
     private final JsonMapper json;
     private final Map<String, OwnVariables> byDefinition = new ConcurrentHashMap<>();
@@ -47,7 +47,7 @@ public class ProcessAnswers {
     ProcessAnswers(
             RepositoryService repository,
             FormEntries entries,
-            List<GivenAnswers> given,
+            List<FormAnswerSource> given,
             JdbcClient jdbc,
             JsonMapper json) {
         this.repository = repository;

@@ -14,11 +14,11 @@ import org.hito.form.FormSchema;
 import org.hito.platform.web.DateFormatter;
 import org.hito.workflow.engine.DeployedForms;
 import org.hito.workflow.migration.MigrationChange.Kind;
-import org.hito.workflow.task.InboxTasks;
+import org.hito.workflow.task.TaskOperations;
 import org.hito.workflow.task.TaskNames;
 import org.hito.workflow.task.TaskProjection;
 import org.hito.workflow.task.TaskRow;
-import org.hito.workflow.task.WhatFollows;
+import org.hito.workflow.task.NextStepFinder;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -34,11 +34,11 @@ class TaskChanges {
 
     record Draft(ObjectNode data, UUID savedBy, Timestamp savedAt) {}
 
-    private final InboxTasks tasks;
+    private final TaskOperations tasks;
     private final TaskProjection projection;
     private final CatchUpTasks catchUp;
     private final TaskNames names;
-    private final WhatFollows.Doers holders;
+    private final NextStepFinder.AssigneeNames holders;
     private final DeployedForms forms;
     private final DateFormatter dateFormatter;
     private final JdbcClient jdbc;
@@ -46,11 +46,11 @@ class TaskChanges {
     private final RunningInstances instances;
 
     TaskChanges(
-            InboxTasks tasks,
+            TaskOperations tasks,
             TaskProjection projection,
             CatchUpTasks catchUp,
             TaskNames names,
-            WhatFollows.Doers holders,
+            NextStepFinder.AssigneeNames holders,
             DeployedForms forms,
             DateFormatter dateFormatter,
             JdbcClient jdbc,
@@ -78,7 +78,7 @@ class TaskChanges {
                         it -> new OpenTask(
                                 it,
                                 names.of(it),
-                                holders.named(it),
+                                holders.names(it),
                                 forms.find(it.processDefinition(), it.form()).map(DeployedForms.DeployedForm::schema),
                                 draft(it))));
     }

@@ -45,8 +45,8 @@ final class FlowIndex {
                         it.getId(),
                         it.getSource().getId(),
                         it.getTarget().getId(),
-                        Graph.condition(it),
-                        MemberCondition.rewrite(Graph.condition(it)),
+                        DiagramGraph.condition(it),
+                        MemberCondition.rewrite(DiagramGraph.condition(it)),
                         it.getId().equals(it.getSource().getAttributeValue("default"))))
                 .toList();
         for (FlowNode node : model.getModelElementsByType(FlowNode.class)) {
@@ -133,7 +133,7 @@ final class FlowIndex {
 
     /** Like {@link #after}, without the branches that non-interrupting events start. */
     Set<String> mainFlowAfter(String id) {
-        return after(id, it -> Graph.startsSideBranch(it.element()));
+        return after(id, it -> DiagramGraph.startsSideBranch(it.element()));
     }
 
     /** What a token can reach from the start along the open flows, without completing one of the steps. */

@@ -31,7 +31,7 @@ final class MemberStepCheck {
     void check(BpmnModelInstance model, OwnVariables own) {
         model.getModelElementsByType(MultiInstanceLoopCharacteristics.class).forEach(this::loop);
         for (SequenceFlow flow : model.getModelElementsByType(SequenceFlow.class)) {
-            for (String name : Expressions.variablesIn(MemberCondition.rewrite(Graph.condition(flow)))) {
+            for (String name : Expressions.variablesIn(MemberCondition.rewrite(DiagramGraph.condition(flow)))) {
                 MemberCondition.of(name).ifPresent(it -> condition(flow, name, it, own));
             }
         }

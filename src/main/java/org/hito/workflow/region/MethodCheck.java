@@ -39,12 +39,12 @@ final class MethodCheck {
             "ServiceTask_CheckFoundations");
 
     private final String file;
-    private final Graph graph;
+    private final DiagramGraph diagramGraph;
     private final List<ModelFault> faults;
 
     private MethodCheck(String file, BpmnModelInstance model, List<ModelFault> faults) {
         this.file = file;
-        this.graph = Graph.of(model);
+        this.diagramGraph = DiagramGraph.of(model);
         this.faults = faults;
     }
 
@@ -52,7 +52,7 @@ final class MethodCheck {
         String id = ModelFiles.id(file);
         MethodCheck check = new MethodCheck(file, model, faults);
         if (id.equals(LIFE)) {
-            check.life();
+            check.checkLifecycle();
         } else if (id.startsWith(PHASE)) {
             check.phase(id);
         }
@@ -68,10 +68,10 @@ final class MethodCheck {
         }
     }
 
-    private void life() {
+    private void checkLifecycle() {
         for (FlowNode phase :
-                graph.nodes().stream().filter(MethodCheck::isPhase).toList()) {
-            Set<FlowNode> unasked = graph.reached(after(phase), MethodCheck::isCouncil, it -> true);
+                diagramGraph.nodes().stream().filter(MethodCheck::isPhase).toList()) {
+            Set<FlowNode> unasked = diagramGraph.reached(after(phase), MethodCheck::isCouncil, it -> true);
             if (unasked.stream()
                     .anyMatch(
                             it -> isPhase(it) && !it.equals(phase) || it.getId().equals(OPERATION))) {
@@ -79,7 +79,7 @@ final class MethodCheck {
             }
         }
         Predicate<FlowNode> funding = it -> calls(it, FUNDED);
-        graph.reached(graph.start(), funding).stream()
+        diagramGraph.reached(diagramGraph.start(), funding).stream()
                 .filter(it -> calls(it, "phase-implementation") || it.getId().equals(OPERATION))
                 .forEach(it -> refuse(it, "funding", FUNDED));
     }
@@ -90,16 +90,16 @@ final class MethodCheck {
                 .toList();
         String proposal = id.equals(FUNDED) ? CONSULTATION : CHECKS.getOrDefault(id, SUBMISSION);
         earlyEnds.forEach(it -> refuse(it, "early-end", name(proposal)));
-        must(SUBMISSION, it -> it.getId().equals(END));
-        must("ServiceTask_CompileDossier", it -> it instanceof EndEvent && !earlyEnds.contains(it));
+        requireStepBefore(SUBMISSION, it -> it.getId().equals(END));
+        requireStepBefore("ServiceTask_CompileDossier", it -> it instanceof EndEvent && !earlyEnds.contains(it));
         if (CHECKS.containsKey(id)) {
-            must(CHECKS.get(id), it -> it.getId().equals(SUBMISSION));
+            requireStepBefore(CHECKS.get(id), it -> it.getId().equals(SUBMISSION));
         }
         if (id.equals(FUNDED)) {
             // Only the simulation can tell whether parallel branches wait for each other.
-            boolean past = graph
+            boolean past = diagramGraph
                     .reached(
-                            List.of(graph.start()),
+                            List.of(diagramGraph.start()),
                             it -> it.getId().equals(FUNDING) || it instanceof ParallelGateway,
                             it -> !isAgain(it))
                     .stream()
@@ -108,10 +108,10 @@ final class MethodCheck {
                 refuse(null, "funding", name(FUNDING));
             }
         }
-        boolean back = graph.nodes().stream()
+        boolean back = diagramGraph.nodes().stream()
                 .flatMap(it -> it.getOutgoing().stream())
                 .filter(it -> isAgain(it))
-                .anyMatch(it -> graph.reached(it.getTarget(), node -> false).stream()
+                .anyMatch(it -> diagramGraph.reached(it.getTarget(), node -> false).stream()
                         .anyMatch(node -> node.getId().equals(SUBMISSION)));
         if (!back) {
             refuse(null, "resubmission", "${round > 1}", name(SUBMISSION));
@@ -119,19 +119,19 @@ final class MethodCheck {
     }
 
     /** Reports a fault if any path reaches the goal without passing this step. */
-    private void must(String station, Predicate<FlowNode> goal) {
+    private void requireStepBefore(String station, Predicate<FlowNode> goal) {
         if (reachedWithout(station).anyMatch(goal)) {
             refuse(null, "evidence", name(station));
         }
     }
 
     private Stream<FlowNode> reachedWithout(String station) {
-        return graph.reached(graph.start(), it -> it.getId().equals(station) || Graph.startsSideBranch(it)).stream();
+        return diagramGraph.reached(diagramGraph.start(), it -> it.getId().equals(station) || DiagramGraph.startsSideBranch(it)).stream();
     }
 
     /** The id, if the model has lost the element. */
     private Object name(String id) {
-        return graph.nodes().stream()
+        return diagramGraph.nodes().stream()
                 .filter(it -> it.getId().equals(id))
                 .<Object>map(ElementName::of)
                 .findFirst()
@@ -143,7 +143,7 @@ final class MethodCheck {
     }
 
     private static boolean isAgain(SequenceFlow flow) {
-        return isAgain(Graph.condition(flow));
+        return isAgain(DiagramGraph.condition(flow));
     }
 
     /** Whether the condition leads into a later round of a phase. */

@@ -32,7 +32,7 @@ public final class ProgressReports {
 
     /** @param countdown the value of {@code quartersLeft} after a given number of reports */
     private static int count(BpmnModelInstance model, IntUnaryOperator countdown) {
-        Graph graph = Graph.of(model);
+        DiagramGraph diagramGraph = DiagramGraph.of(model);
         List<FlowNode> remaining = reports(model.getModelElementsByType(FlowNode.class));
         int done = 0;
         while (!remaining.isEmpty() && done <= QUARTERS) {
@@ -42,7 +42,7 @@ public final class ProgressReports {
                     .filter(it -> canBeTaken(it, left))
                     .map(SequenceFlow::getTarget)
                     .toList();
-            remaining = reports(graph.reached(next, it -> false, it -> canBeTaken(it, left)));
+            remaining = reports(diagramGraph.reached(next, it -> false, it -> canBeTaken(it, left)));
         }
         return done;
     }
@@ -62,7 +62,7 @@ public final class ProgressReports {
 
     /** Empty if the countdown alone does not decide. */
     private static Optional<Boolean> holds(SequenceFlow flow, int left) {
-        String condition = Graph.condition(flow);
+        String condition = DiagramGraph.condition(flow);
         return Expressions.variablesIn(condition).equals(Set.of(COUNTDOWN))
                 ? Conditions.evaluate(condition, Map.of(COUNTDOWN, Optional.of(left)))
                 : Optional.empty();

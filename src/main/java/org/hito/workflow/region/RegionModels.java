@@ -39,7 +39,7 @@ public final class RegionModels {
 
     /** Returns the English texts by {@code i18n} key. An empty text means that there is no translation. */
     public Map<String, String> english() {
-        return region.isEmpty() ? Map.of() : EnglishOfRegion.texts(standard, region);
+        return region.isEmpty() ? Map.of() : RegionTranslations.texts(standard, region);
     }
 
     /** Returns all problems in the region's files. */

@@ -30,7 +30,7 @@ final class ReleaseCheck {
         logic.checkTablesAreUsed();
         FileCheck.check(shipped, all, faults);
         if (faults.stream().allMatch(ModelFault::warning)) {
-            guarded("i18n", () -> EnglishOfRegion.check(own, all, faults));
+            guarded("i18n", () -> RegionTranslations.check(own, all, faults));
         }
         return faults.stream().distinct().toList();
     }
@@ -95,7 +95,7 @@ final class ReleaseCheck {
                             || !ModelFiles.withForms(model).isEmpty());
             SimulationCheck.faults(file, model, shipped, all).forEach(it -> faults.add(certain ? it : it.asWarning()));
             if (TaskAssignment.isExtensible(ModelFiles.id(file))) {
-                faults.addAll(Consequences.of(file, new FlowIndex(model)));
+                faults.addAll(SideEffectCheck.of(file, new FlowIndex(model)));
             }
         }
     }

@@ -30,14 +30,14 @@ public record Answers(ObjectNode data) {
     }
 
     /** Returns an error if the date is in the future. */
-    public List<FieldError> notAhead(String field, CommunityCalendar calendar) {
+    public List<FieldError> notInFuture(String field, CommunityCalendar calendar) {
         return day(field).filter(calendar::ahead).stream()
                 .map(it -> FieldError.notAfter(field, calendar.today()))
                 .toList();
     }
 
     /** Checks the same for every field that asks for a past date, such as that of data, a meeting or a document. */
-    List<FieldError> notAhead(List<FormField> fields, CommunityCalendar calendar) {
+    List<FieldError> notInFuture(List<FormField> fields, CommunityCalendar calendar) {
         return days(fields, "")
                 .filter(it -> HAPPENED.equals(it.field().properties().get(DAY)) && calendar.ahead(it.day()))
                 .map(it -> FieldError.notAfter(it.path(), calendar.today()))

@@ -74,10 +74,10 @@ class Audience {
      * @param roles the person's roles in those many teams or groups; otherwise empty
      * @param groups the groups if there are many; otherwise empty
      */
-    record Answers(UUID person, String[] keys, String[] roles, UUID[] groups) {
+    record PersonKeys(UUID person, String[] keys, String[] roles, UUID[] groups) {
 
-        static Answers toOne(UUID person, String key) {
-            return new Answers(person, new String[] {key}, new String[0], new UUID[0]);
+        static PersonKeys toOne(UUID person, String key) {
+            return new PersonKeys(person, new String[] {key}, new String[0], new UUID[0]);
         }
 
         boolean inMany() {
@@ -100,7 +100,7 @@ class Audience {
         }
     }
 
-    Answers of(UUID person) {
+    PersonKeys of(UUID person) {
         Optional<List<Team.Member>> few = team.membershipsIfFew(person);
         Stream<String> inTeams =
                 few.stream().flatMap(List::stream).map(it -> key(it.role().modelName(), it.initiative()));
@@ -121,7 +121,7 @@ class Audience {
                 .toArray(String[]::new);
         Stream<String> roles =
                 few.isPresent() ? Stream.empty() : team.rolesOf(person).stream().map(TeamRole::modelName);
-        return new Answers(
+        return new PersonKeys(
                 person,
                 keys,
                 (manyGroups ? Stream.concat(roles, Stream.of(GROUP)) : roles).toArray(String[]::new),
@@ -129,7 +129,7 @@ class Audience {
     }
 
     /** Whether any of the keys matches the person today. Only the tables that the keys refer to are queried. */
-    boolean answers(UUID person, Collection<String> keys) {
+    boolean includes(UUID person, Collection<String> keys) {
         if (inPerson(keys)) {
             return keys.contains(key(PERSON, person));
         }

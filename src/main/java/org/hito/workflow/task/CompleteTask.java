@@ -55,25 +55,25 @@ public class CompleteTask {
     @Transactional
     public void execute(String taskId, @Nullable ObjectNode data) {
         UUID person = currentUser.person();
-        TaskInHand task = myTasks.inHand(taskId);
+        LoadedTask task = myTasks.load(taskId);
         TaskRow row = task.row();
         mustBeOpenFor(person, row);
-        TaskForms.Handed handed = forms.takeBack(task);
-        FormSubmission.Accepted accepted = forms.accept(row, handed, FormSubmission.required(data));
+        TaskForms.PreparedForm preparedForm = forms.prepareForValidation(task);
+        FormSubmission.Accepted accepted = forms.accept(row, preparedForm, FormSubmission.required(data));
         String kept = forms.secret(row) ? "{}" : accepted.data().toString();
-        Map<String, Object> facts = forms.follow(row, handed, accepted.data());
+        Map<String, Object> facts = forms.runHandler(row, preparedForm, accepted.data());
         // Truncated to the database's precision.
         Instant now = clock.instant().truncatedTo(ChronoUnit.MICROS);
-        boolean first = table.done(taskId, person, now, UUID.randomUUID(), handed.form(), kept);
+        boolean first = table.done(taskId, person, now, UUID.randomUUID(), preparedForm.form(), kept);
         if (!first) {
             throw StateConflict.harmless("problem.task-done");
         }
-        auditLog.record(entry(row, handed, accepted, now));
+        auditLog.record(entry(row, preparedForm, accepted, now));
         events.publishEvent(new TaskSubmitted(row));
         processes.completeTask(taskId, facts);
     }
 
-    static AuditEntry entry(TaskRow row, TaskForms.Handed handed, FormSubmission.Accepted accepted, Instant now) {
+    static AuditEntry entry(TaskRow row, TaskForms.PreparedForm preparedForm, FormSubmission.Accepted accepted, Instant now) {
         AuditStream stream = AuditStream.initiativeOrSystem(row.initiative());
         AuditEntry entry = AuditEntry.of(stream, "task.submitted")
                 .with("task", row.id())
@@ -82,7 +82,7 @@ public class CompleteTask {
                 .with("definition", row.kebab())
                 .with("form", row.form())
                 .with("submittedAt", now.toString())
-                .reference(handed.form().reference())
+                .reference(preparedForm.form().reference())
                 .evidence(accepted.evidence());
         if (row.project() != null) {
             entry = entry.with("project", row.project().toString());

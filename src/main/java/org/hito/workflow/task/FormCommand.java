@@ -22,17 +22,17 @@ public interface FormCommand<S, R> extends Command<S, R> {
     R execute(S subject, FormInput input);
 
     /** Changes the form beyond its prefill, wherever it is shown or validated. */
-    default TaskForms.Handed adjust(TaskForms.Handed form, S subject) {
+    default TaskForms.PreparedForm adjust(TaskForms.PreparedForm form, S subject) {
         return form;
     }
 
     /** Applies the query parameters of the link that opened the page. */
-    default TaskForms.Handed preselect(TaskForms.Handed form, S subject, Target target) {
+    default TaskForms.PreparedForm preselect(TaskForms.PreparedForm form, S subject, Target target) {
         return form;
     }
 
     /** Changes the page around the form, for example by adding warnings or model attributes. */
-    default StartFormPage.Around layout(StartFormPage.Around standard, S subject, Model model) {
+    default StartFormPage.PageLayout layout(StartFormPage.PageLayout standard, S subject, Model model) {
         return standard;
     }
 }

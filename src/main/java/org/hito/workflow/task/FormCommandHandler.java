@@ -25,7 +25,7 @@ record FormCommandHandler<S, R>(
         implements CommandHandler {
 
     /** One request for the form page. */
-    private record Visit<S>(Target target, S subject, TaskForms.Handed form, StartFormPage.Around layout) {}
+    private record Visit<S>(Target target, S subject, TaskForms.PreparedForm form, StartFormPage.PageLayout layout) {}
 
     ResponseEntity<Object> api(HttpServletRequest request, @RequestBody FormDataRequest sent) {
         Target target = definition.api().target(request);
@@ -34,7 +34,7 @@ record FormCommandHandler<S, R>(
 
     String show(HttpServletRequest request, Model model) {
         Visit<S> visit = visit(request, model, true);
-        TaskForms.Handed form = FormCommands.command(definition).preselect(visit.form, visit.subject, visit.target);
+        TaskForms.PreparedForm form = FormCommands.command(definition).preselect(visit.form, visit.subject, visit.target);
         return pages.blank(visit.layout, form, model);
     }
 
@@ -60,7 +60,7 @@ record FormCommandHandler<S, R>(
         Route route = Objects.requireNonNull(definition.page());
         Target target = route.target(request);
         S subject = definition.subjects().find(target);
-        TaskForms.Handed form = forms.permittedForm(definition, subject, target, toFillIn);
+        TaskForms.PreparedForm form = forms.permittedForm(definition, subject, target, toFillIn);
         if (definition.command() instanceof Edit) {
             StartFormPage.editing(form, model);
         }
@@ -69,14 +69,14 @@ record FormCommandHandler<S, R>(
         String backLabel = page.backLabel().isEmpty()
                 ? Objects.requireNonNullElse(title, "")
                 : messages.getMessage(page.backLabel(), null, LocaleContextHolder.getLocale());
-        StartFormPage.Around standard = new StartFormPage.Around(
+        StartFormPage.PageLayout standard = new StartFormPage.PageLayout(
                 page.title(),
                 page.lead().isEmpty() ? null : page.lead(),
                 page.button().isEmpty() ? page.title() + ".do" : page.button(),
                 title,
                 target.expand(route.path()),
                 page.branching(),
-                new StartFormPage.Around.Crumb(definition.back(subject, target).path(), backLabel),
+                new StartFormPage.PageLayout.Crumb(definition.back(subject, target).path(), backLabel),
                 definition.subjects().initiative(subject));
         return new Visit<>(
                 target, subject, form, FormCommands.command(definition).layout(standard, subject, model));

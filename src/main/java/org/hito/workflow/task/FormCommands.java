@@ -33,7 +33,7 @@ public class FormCommands {
     }
 
     /** The command's form as the current user receives it. */
-    public <S, R> TaskForms.Handed form(Class<? extends FormCommand<S, R>> type, @Nullable UUID subject) {
+    public <S, R> TaskForms.PreparedForm form(Class<? extends FormCommand<S, R>> type, @Nullable UUID subject) {
         return form(commands.definition(type), Target.of(subject), false);
     }
 
@@ -55,7 +55,7 @@ public class FormCommands {
     }
 
     /** The answers to a form that another kind of command has prepared. */
-    public FormInput input(TaskForms.Handed form, ObjectNode answers, @Nullable UUID initiative) {
+    public FormInput input(TaskForms.PreparedForm form, ObjectNode answers, @Nullable UUID initiative) {
         return new FormInput(submission, form, answers, initiative, Permission::granted);
     }
 
@@ -69,7 +69,7 @@ public class FormCommands {
         Target target = target(definition, route, sent);
         return commands.execute(definition, target, subject -> {
             FormCommand<S, R> command = command(definition);
-            TaskForms.Handed form = form(definition, subject, target);
+            TaskForms.PreparedForm form = form(definition, subject, target);
             requireCurrent(command, subject, form, sent.data());
             FormInput input = new FormInput(
                     submission,
@@ -89,7 +89,7 @@ public class FormCommands {
      *
      * @param toFillIn whether the precondition must hold too; it need not for saving a draft
      */
-    public TaskForms.Handed form(String formId, @Nullable UUID subject, boolean toFillIn) {
+    public TaskForms.PreparedForm form(String formId, @Nullable UUID subject, boolean toFillIn) {
         NotFound missing = null;
         for (CommandDefinition<?, ?> definition : commands.all()) {
             if (definition.command() instanceof FormCommand
@@ -104,20 +104,20 @@ public class FormCommands {
         throw missing == null ? new NotFound("problem.form-not-found") : missing;
     }
 
-    private <S> TaskForms.Handed form(CommandDefinition<S, ?> definition, Target target, boolean toFillIn) {
+    private <S> TaskForms.PreparedForm form(CommandDefinition<S, ?> definition, Target target, boolean toFillIn) {
         return permittedForm(definition, definition.subjects().find(target), target, toFillIn);
     }
 
-    <S> TaskForms.Handed permittedForm(CommandDefinition<S, ?> definition, S subject, Target target, boolean toFillIn) {
+    <S> TaskForms.PreparedForm permittedForm(CommandDefinition<S, ?> definition, S subject, Target target, boolean toFillIn) {
         definition.command().permission(subject).require();
-        TaskForms.Handed form = form(definition, subject, target);
+        TaskForms.PreparedForm form = form(definition, subject, target);
         if (toFillIn) {
             definition.command().precondition(subject).require();
         }
         return form;
     }
 
-    private <S> TaskForms.Handed form(CommandDefinition<S, ?> definition, S subject, Target target) {
+    private <S> TaskForms.PreparedForm form(CommandDefinition<S, ?> definition, S subject, Target target) {
         FormCommand<S, ?> command = command(definition);
         UUID about = Ids.find(target.text("id")).orElse(null);
         return command.adjust(
@@ -126,7 +126,7 @@ public class FormCommands {
 
     @SuppressWarnings("unchecked")
     private static <S> void requireCurrent(
-            FormCommand<S, ?> command, S subject, TaskForms.Handed form, @Nullable ObjectNode typed) {
+            FormCommand<S, ?> command, S subject, TaskForms.PreparedForm form, @Nullable ObjectNode typed) {
         if (command instanceof Edit && typed != null) {
             Edit<S> edit = (Edit<S>) command;
             Optional<StaleForm> stale = StaleForm.detect(form, typed, edit.changes(subject));

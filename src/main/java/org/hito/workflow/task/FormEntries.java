@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.hito.platform.RequestCache;
 import org.hito.workflow.engine.DeployedForms.DeployedForm;
-import org.hito.workflow.prefill.GivenAnswers;
+import org.hito.workflow.prefill.FormAnswerSource;
 import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -18,7 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Stores submitted forms. Entries are never changed: a correction is a new entry, and the newest entry of a form counts. */
 @Component
-public class FormEntries implements GivenAnswers {
+public class FormEntries implements FormAnswerSource {
 
     /** Used as the process and element of an imported entry. */
     private static final String BROUGHT = "brought-in";
@@ -112,12 +112,12 @@ public class FormEntries implements GivenAnswers {
      * Stores answers that were imported with the initiative, so that later forms find them as if they had been submitted.
      * They belong to no phase.
      */
-    public void bring(UUID initiative, DeployedForm form, ObjectNode data, UUID author, Instant at) {
-        bring(initiative, BROUGHT, form, data, author, at);
+    public void addImported(UUID initiative, DeployedForm form, ObjectNode data, UUID author, Instant at) {
+        addImported(initiative, BROUGHT, form, data, author, at);
     }
 
     /** Stores imported answers as part of the dossier of the phase with this process. */
-    public void bring(UUID initiative, String partOf, DeployedForm form, ObjectNode data, UUID author, Instant at) {
+    public void addImported(UUID initiative, String partOf, DeployedForm form, ObjectNode data, UUID author, Instant at) {
         UUID id = UUID.randomUUID();
         jdbc.sql(
                         """

@@ -15,7 +15,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class FormInput {
 
     private final FormSubmission submission;
-    private final TaskForms.Handed form;
+    private final TaskForms.PreparedForm form;
     private final ObjectNode sent;
     private final @Nullable UUID initiative;
     private final Supplier<Permission> precondition;
@@ -23,7 +23,7 @@ public final class FormInput {
 
     FormInput(
             FormSubmission submission,
-            TaskForms.Handed form,
+            TaskForms.PreparedForm form,
             ObjectNode sent,
             @Nullable UUID initiative,
             Supplier<Permission> precondition) {
@@ -35,7 +35,7 @@ public final class FormInput {
     }
 
     /** The form that the answers are validated against. */
-    public TaskForms.Handed form() {
+    public TaskForms.PreparedForm form() {
         return form;
     }
 
@@ -56,7 +56,7 @@ public final class FormInput {
 
     /** For a form whose options depend on the answers: validates against a variant that the command has derived from them. */
     public <F> F validate(
-            TaskForms.Handed variant, ObjectNode answers, Class<F> type, Function<Answers, List<FieldError>> rules) {
+            TaskForms.PreparedForm variant, ObjectNode answers, Class<F> type, Function<Answers, List<FieldError>> rules) {
         FormSubmission.Accepted valid =
                 submission.accept(variant.schema(), answers, variant.initial(), initiative, rules);
         accepted = valid;
@@ -66,7 +66,7 @@ public final class FormInput {
 
     /** Rejects the answers if there are errors that could only be found after validation. */
     public void reject(List<FieldError> errors) {
-        submission.refuse(form.schema(), errors);
+        submission.rejectIfInvalid(form.schema(), errors);
     }
 
     /** The validated answers, converted to the types of their fields. */

@@ -18,7 +18,7 @@ import org.hito.form.FormValidationResult;
 import org.hito.form.FormSchema;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
-import org.hito.workflow.prefill.FilesGivenOnce;
+import org.hito.workflow.prefill.AttachmentReuse;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
@@ -59,7 +59,7 @@ public class FormSubmission {
             @Nullable ObjectNode initial,
             @Nullable UUID initiative,
             Function<Answers, List<FieldError>> between) {
-        FormValidationResult outcome = check(schema, FilesGivenOnce.in(schema, sent), initial, FormDataValidator.Mode.COMPLETE);
+        FormValidationResult outcome = check(schema, AttachmentReuse.apply(schema, sent), initial, FormDataValidator.Mode.COMPLETE);
         Map<String, String> evidence = evidence(outcome, initial, initiative);
         List<FieldError> errors = new ArrayList<>(outcome.errors());
         outcome.documents().stream()
@@ -68,11 +68,11 @@ public class FormSubmission {
         Answers answers = new Answers(outcome.data());
         errors.addAll(dates.errors(schema, answers, initial));
         Set<String> refused = errors.stream().map(FieldError::field).collect(Collectors.toSet());
-        Stream.concat(answers.notAhead(schema.fields(), calendar).stream(), between.apply(answers).stream())
+        Stream.concat(answers.notInFuture(schema.fields(), calendar).stream(), between.apply(answers).stream())
                 .filter(it -> !refused.contains(it.field()))
                 .distinct()
                 .forEach(errors::add);
-        refuse(schema, errors);
+        rejectIfInvalid(schema, errors);
         dates.question(schema, answers, initial);
         return new Accepted(outcome.data(), evidence);
     }
@@ -80,19 +80,19 @@ public class FormSubmission {
     /** Validates a draft: types are checked, completeness is not. */
     public ObjectNode acceptDraft(FormSchema schema, ObjectNode sent, @Nullable ObjectNode initial) {
         FormValidationResult outcome = check(schema, sent, initial, FormDataValidator.Mode.DRAFT);
-        refuse(schema, outcome.errors());
+        rejectIfInvalid(schema, outcome.errors());
         return outcome.data();
     }
 
     /** Returns the request's form data. Rejects any other property, so that no field bypasses the form. */
     public ObjectNode data(FormDataRequest sent, String form) {
-        nothingBeside(sent, form);
+        rejectUnknownProperties(sent, form);
         return required(sent.data());
     }
 
     /** Rejects unknown properties next to the data. */
-    public void nothingBeside(FormDataRequest sent, String form) {
-        refuse(
+    public void rejectUnknownProperties(FormDataRequest sent, String form) {
+        rejectIfInvalid(
                 form,
                 sent.unknown().stream()
                         .sorted()
@@ -114,12 +114,12 @@ public class FormSubmission {
     }
 
     /** Throws if there are errors. */
-    public void refuse(FormSchema schema, List<FieldError> errors) {
-        refuse(schema.id(), errors);
+    public void rejectIfInvalid(FormSchema schema, List<FieldError> errors) {
+        rejectIfInvalid(schema.id(), errors);
     }
 
     /** Throws if there are errors in the input of the form or command with this name. */
-    public void refuse(String form, List<FieldError> errors) {
+    public void rejectIfInvalid(String form, List<FieldError> errors) {
         checks.reject(form, errors);
     }
 

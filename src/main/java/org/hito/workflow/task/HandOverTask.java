@@ -34,7 +34,7 @@ public class HandOverTask {
     private final TaskRouter router;
     private final TaskNames names;
     private final People people;
-    private final Notices notices;
+    private final InAppNotifications inAppNotifications;
     private final AuditLog auditLog;
     private final ApplicationEventPublisher events;
     private final InputChecks checks;
@@ -45,7 +45,7 @@ public class HandOverTask {
             TaskRouter router,
             TaskNames names,
             People people,
-            Notices notices,
+            InAppNotifications inAppNotifications,
             AuditLog auditLog,
             ApplicationEventPublisher events,
             InputChecks checks) {
@@ -54,7 +54,7 @@ public class HandOverTask {
         this.router = router;
         this.names = names;
         this.people = people;
-        this.notices = notices;
+        this.inAppNotifications = inAppNotifications;
         this.auditLog = auditLog;
         this.events = events;
         this.checks = checks;
@@ -63,7 +63,7 @@ public class HandOverTask {
     /** Those to whom the current user may give the task, by name. */
     @Transactional(readOnly = true)
     public List<Colleague> colleagues(String id) {
-        return candidates(myTasks.inHand(id)).stream()
+        return candidates(myTasks.load(id)).stream()
                 .map(it -> new Colleague(it.username(), it.displayName()))
                 .sorted(Comparator.comparing(Colleague::name))
                 .toList();
@@ -72,7 +72,7 @@ public class HandOverTask {
     @Transactional
     public void execute(String id, @Nullable String username) {
         table.lockOpen(id);
-        TaskInHand task = myTasks.inHand(id);
+        LoadedTask task = myTasks.load(id);
         Optional<PersonView> chosen = candidates(task).stream()
                 .filter(it -> it.username().equals(username))
                 .findFirst();
@@ -87,7 +87,7 @@ public class HandOverTask {
         notify(task.row(), colleague);
     }
 
-    private Collection<PersonView> candidates(TaskInHand task) {
+    private Collection<PersonView> candidates(LoadedTask task) {
         TaskRow row = task.row();
         UUID self = people.current().id();
         Permission.granted()
@@ -108,7 +108,7 @@ public class HandOverTask {
 
     private void notify(TaskRow row, UUID colleague) {
         List<String> recipient = List.of(Audience.key(Audience.NAMED, colleague));
-        notices.put(
+        inAppNotifications.put(
                 recipient,
                 HANDED_OVER,
                 Map.of("sender", people.current().displayName(), "title", names.of(row), "path", "/tasks/" + row.id()),

@@ -47,27 +47,27 @@ public class HandleTask {
     }
 
     @Transactional(readOnly = true)
-    public TaskForms.Handed form(String id) {
-        TaskInHand task = myTasks.inHand(id);
+    public TaskForms.PreparedForm form(String id) {
+        LoadedTask task = myTasks.load(id);
         mustBeOpen(task.row());
-        return forms.hand(task);
+        return forms.prepareForDisplay(task);
     }
 
     /** The form for the API. Also sends the ETag of its draft. */
     @Transactional(readOnly = true)
-    public TaskForms.Handed taggedForm(String id) {
-        TaskInHand task = myTasks.inHand(id);
+    public TaskForms.PreparedForm taggedForm(String id) {
+        LoadedTask task = myTasks.load(id);
         mustBeOpen(task.row());
         tags.send(draftState(id, task.draft()));
-        return forms.hand(task);
+        return forms.prepareForDisplay(task);
     }
 
     /** A completed task and its form with the current answers. The caller checks who may reopen it. */
-    public record Finished(TaskRow row, TaskForms.Handed handed) {}
+    public record Finished(TaskRow row, TaskForms.PreparedForm handed) {}
 
     public Finished finished(String id) {
-        TaskInHand task = table.find(id).orElseThrow();
-        return new Finished(task.row(), forms.hand(task));
+        LoadedTask task = table.find(id).orElseThrow();
+        return new Finished(task.row(), forms.prepareForDisplay(task));
     }
 
     @Transactional
@@ -80,7 +80,7 @@ public class HandleTask {
     }
 
     @Transactional
-    public void giveBack(String id) {
+    public void release(String id) {
         TaskRow row = open(id);
         if (!table.release(id, currentUser.person())) {
             throw StateConflict.harmless("problem.task-not-yours");
@@ -91,16 +91,16 @@ public class HandleTask {
     /** Saves a draft from the REST API. Types are checked, completeness is not. */
     @Transactional
     public void draft(String id, @Nullable ObjectNode data) {
-        TaskInHand task = inMyHand(id);
+        LoadedTask task = requireWorkable(id);
         if (forms.secret(task.row())) {
             throw new StateConflict("problem.secret-draft");
         }
-        TaskForms.Handed handed = forms.hand(task);
+        TaskForms.PreparedForm handed = forms.prepareForDisplay(task);
         tags.replace(
-                Target.NONE.with("id", id), () -> draftState(id, inMyHand(id).draft()), () -> {
+                Target.NONE.with("id", id), () -> draftState(id, requireWorkable(id).draft()), () -> {
                     ObjectNode accepted =
                             submission.acceptDraft(handed.schema(), FormSubmission.required(data), handed.initial());
-                    keep(id, accepted);
+                    storeDraft(id, accepted);
                     return draftState(id, accepted.toString());
                 });
     }
@@ -111,18 +111,18 @@ public class HandleTask {
 
     /** Saves a draft from the page exactly as typed, including invalid values. Secret forms are not saved. */
     @Transactional
-    public void typed(String id, ObjectNode typed) {
-        if (!forms.secret(inMyHand(id).row())) {
-            keep(id, typed);
+    public void saveTypedDraft(String id, ObjectNode typed) {
+        if (!forms.secret(requireWorkable(id).row())) {
+            storeDraft(id, typed);
         }
     }
 
-    private void keep(String id, ObjectNode data) {
+    private void storeDraft(String id, ObjectNode data) {
         table.draft(id, currentUser.person(), clock.instant(), data.toString());
     }
 
-    private TaskInHand inMyHand(String id) {
-        TaskInHand task = myTasks.inHand(id);
+    private LoadedTask requireWorkable(String id) {
+        LoadedTask task = myTasks.load(id);
         mustBeOpen(task.row());
         UUID person = currentUser.person();
         if (task.row().assignee() != null && !task.row().assignee().equals(person)) {
@@ -132,7 +132,7 @@ public class HandleTask {
     }
 
     private TaskRow open(String id) {
-        TaskRow row = myTasks.inHand(id).row();
+        TaskRow row = myTasks.load(id).row();
         mustBeOpen(row);
         return row;
     }

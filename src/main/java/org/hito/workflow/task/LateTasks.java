@@ -36,9 +36,9 @@ public class LateTasks {
     private final JdbcClient jdbc;
     private final TaskTable table;
     private final TaskNames names;
-    private final TaskThings things;
+    private final TaskCaptions things;
 
-    LateTasks(JdbcClient jdbc, TaskTable table, TaskNames names, TaskThings things) {
+    LateTasks(JdbcClient jdbc, TaskTable table, TaskNames names, TaskCaptions things) {
         this.jdbc = jdbc;
         this.table = table;
         this.names = names;
@@ -70,7 +70,7 @@ public class LateTasks {
     public String about(Late late) {
         TaskRow row = row(late);
         return Optional.ofNullable(things.of(List.of(row)).get(row.id()))
-                .map(TaskThings.Thing::said)
+                .map(TaskCaptions.TaskCaption::said)
                 .orElse("");
     }
 

@@ -18,7 +18,7 @@ import org.hito.platform.Cursor;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
 import org.hito.platform.RequestCache;
-import org.hito.workflow.task.TaskThings.Thing;
+import org.hito.workflow.task.TaskCaptions.TaskCaption;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -72,7 +72,7 @@ public class MyTasks {
 
         /** Returns the one-line subject that task lists show below the task's name. */
         public String about() {
-            return new Thing(subject, project, initiative).said();
+            return new TaskCaption(subject, project, initiative).said();
         }
     }
 
@@ -81,7 +81,7 @@ public class MyTasks {
     private final TaskTable table;
     private final Audience audience;
     private final CurrentUser currentUser;
-    private final TaskThings things;
+    private final TaskCaptions things;
     private final People people;
     private final TaskNames taskNames;
 
@@ -89,7 +89,7 @@ public class MyTasks {
             TaskTable table,
             Audience audience,
             CurrentUser currentUser,
-            TaskThings things,
+            TaskCaptions things,
             People people,
             TaskNames taskNames) {
         this.table = table;
@@ -135,7 +135,7 @@ public class MyTasks {
     }
 
     private List<TaskView> views(List<TaskRow> rows, UUID person) {
-        Map<String, Thing> about = things.of(rows);
+        Map<String, TaskCaption> about = things.of(rows);
         String assignee = rows.stream().anyMatch(it -> it.assignee() != null)
                 ? people.find(person).map(it -> it.username()).orElse(null)
                 : null;
@@ -166,7 +166,7 @@ public class MyTasks {
 
     /** A task that the acting person may see; 404 for all others. */
     public TaskView view(String id) {
-        TaskRow row = inHand(id).row();
+        TaskRow row = load(id).row();
         String assignee = row.assignee() == null
                 ? null
                 : people.find(row.assignee()).map(it -> it.username()).orElse(null);
@@ -198,27 +198,27 @@ public class MyTasks {
         return table.projects(process, Audience.key(Audience.OWNER, currentUser.person()));
     }
 
-    TaskInHand inHand(String id) {
+    LoadedTask load(String id) {
         UUID person = currentUser.person();
-        TaskInHand task = table.find(id).orElseThrow(() -> new NotFound("problem.task-not-found"));
+        LoadedTask task = table.find(id).orElseThrow(() -> new NotFound("problem.task-not-found"));
         boolean mine =
                 person.equals(task.row().assignee()) || person.equals(task.row().doneBy());
-        if ((!mine || Audience.inPerson(task.audience())) && !audience.answers(person, task.audience())) {
+        if ((!mine || Audience.inPerson(task.audience())) && !audience.includes(person, task.audience())) {
             throw new NotFound("problem.task-not-found");
         }
         return task;
     }
 
-    private TaskView view(TaskRow row, @Nullable Thing about, @Nullable String assignee) {
-        Thing thing = about == null ? new Thing(null, null, null) : about;
+    private TaskView view(TaskRow row, @Nullable TaskCaption about, @Nullable String assignee) {
+        TaskCaption taskCaption = about == null ? new TaskCaption(null, null, null) : about;
         return new TaskView(
                 row.id(),
                 row.kebab(),
                 taskNames.of(row),
-                thing.subject(),
+                taskCaption.subject(),
                 row.form(),
-                thing.initiative(),
-                thing.project(),
+                taskCaption.initiative(),
+                taskCaption.project(),
                 assignee,
                 row.created(),
                 row.due(),

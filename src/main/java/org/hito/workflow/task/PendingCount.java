@@ -36,7 +36,7 @@ class PendingCount implements OpenTaskCounter {
     private record CountOf(UUID person) {}
 
     private int count() {
-        Audience.Answers answers = audience.of(currentUser.person());
-        return deadlines.countPendingWith(TasksOfPerson.ids(answers, CAP), answers::bind, CAP);
+        Audience.PersonKeys personKeys = audience.of(currentUser.person());
+        return deadlines.countPendingWith(TaskListSql.ids(personKeys, CAP), personKeys::bind, CAP);
     }
 }

@@ -27,20 +27,20 @@ public class Reminders {
 
     private final TaskTable table;
     private final TaskRouter router;
-    private final TaskThings things;
+    private final TaskCaptions things;
     private final Models models;
     private final Initiatives initiatives;
-    private final Notices notices;
+    private final InAppNotifications inAppNotifications;
     private final AuditLog auditLog;
     private final ApplicationEventPublisher events;
 
     Reminders(
             TaskTable table,
             TaskRouter router,
-            TaskThings things,
+            TaskCaptions things,
             Models models,
             Initiatives initiatives,
-            Notices notices,
+            InAppNotifications inAppNotifications,
             AuditLog auditLog,
             ApplicationEventPublisher events) {
         this.table = table;
@@ -48,7 +48,7 @@ public class Reminders {
         this.things = things;
         this.models = models;
         this.initiatives = initiatives;
-        this.notices = notices;
+        this.inAppNotifications = inAppNotifications;
         this.auditLog = auditLog;
         this.events = events;
     }
@@ -118,8 +118,8 @@ public class Reminders {
                 "text", text(reminder.definition(), reminder.element()),
                 "element", reminder.element(),
                 "path", reminder.path());
-        notices.withdraw(TaskRecords.REMINDED, reminder.initiative(), args);
-        notices.put(
+        inAppNotifications.withdraw(TaskRecords.REMINDED, reminder.initiative(), args);
+        inAppNotifications.put(
                 reminder.recipients().stream()
                         .map(it -> Audience.key(Audience.NAMED, it))
                         .toList(),

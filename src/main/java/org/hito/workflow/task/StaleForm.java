@@ -23,7 +23,7 @@ public final class StaleForm extends RuntimeException {
      * @param contested those of them where the user's value would replace the other's
      */
     record Merge(
-            TaskForms.Handed current,
+            TaskForms.PreparedForm current,
             ObjectNode data,
             List<FormField> changed,
             List<FormField> contested,
@@ -36,13 +36,13 @@ public final class StaleForm extends RuntimeException {
     }
 
     /** Compares the request's {@link FormVersion}, if it has one, with a form that was loaded under the record's lock. */
-    public static void reject(TaskForms.Handed current, ObjectNode typed, @Nullable ChangeLog log) {
+    public static void reject(TaskForms.PreparedForm current, ObjectNode typed, @Nullable ChangeLog log) {
         detect(current, typed, log).ifPresent(stale -> {
             throw stale;
         });
     }
 
-    static Optional<StaleForm> detect(TaskForms.Handed current, ObjectNode typed, @Nullable ChangeLog log) {
+    static Optional<StaleForm> detect(TaskForms.PreparedForm current, ObjectNode typed, @Nullable ChangeLog log) {
         return FormVersion.sent()
                 .map(opened -> merge(opened, current, typed, log))
                 .filter(it -> !it.changed().isEmpty())
@@ -54,7 +54,7 @@ public final class StaleForm extends RuntimeException {
     }
 
     private static Merge merge(
-            FormVersion opened, TaskForms.Handed current, ObjectNode typed, @Nullable ChangeLog log) {
+            FormVersion opened, TaskForms.PreparedForm current, ObjectNode typed, @Nullable ChangeLog log) {
         ObjectNode data = FormDataValidator.overlay(current.schema(), typed, current.initial());
         List<FormField> changed = answerable(current.schema().fields())
                 .filter(it -> opened.conflicts(it.key(), current.data().get(it.key()), data.get(it.key())))

@@ -54,53 +54,53 @@ public class StartDrafts {
     }
 
     /** Returns the form if the user may run its command. */
-    public TaskForms.Handed handed(String form, @Nullable UUID about) {
+    public TaskForms.PreparedForm form(String form, @Nullable UUID about) {
         return forms.form(form, about, false);
     }
 
-    public Optional<Draft> find(TaskForms.Handed handed) {
+    public Optional<Draft> find(TaskForms.PreparedForm preparedForm) {
         return jdbc.sql(
                         "SELECT data, saved_at, version FROM inbox_start_draft WHERE person = ? AND form = ? AND topic = ?")
                 .params(
                         currentUser.person(),
-                        handed.schema().id(),
-                        handed.topic().toString())
+                        preparedForm.schema().id(),
+                        preparedForm.topic().toString())
                 .query((row, n) -> new Draft(
-                        FormDataValidator.carriedOver(handed.schema(), (ObjectNode) json.readTree(row.getString("data"))),
+                        FormDataValidator.carriedOver(preparedForm.schema(), (ObjectNode) json.readTree(row.getString("data"))),
                         row.getTimestamp("saved_at").toInstant(),
                         FormVersion.parse(row.getString("version")).orElse(null)))
                 .optional();
     }
 
     /** The draft for the API. Also sends its ETag. */
-    public Optional<Draft> readable(TaskForms.Handed handed) {
-        Optional<Draft> draft = find(handed);
+    public Optional<Draft> readable(TaskForms.PreparedForm preparedForm) {
+        Optional<Draft> draft = find(preparedForm);
         draft.ifPresent(it -> tags.send(it.data()));
-        return draft.map(it -> new Draft(handed.readable(it.data()), it.savedAt(), it.version()));
+        return draft.map(it -> new Draft(preparedForm.readable(it.data()), it.savedAt(), it.version()));
     }
 
     /** Saves a draft from the REST API. Types are checked, completeness is not. */
     @Transactional
-    public void keepChecked(TaskForms.Handed handed, @Nullable ObjectNode data) {
+    public void saveChecked(TaskForms.PreparedForm preparedForm, @Nullable ObjectNode data) {
         tags.replace(
                 Target.of(currentUser.person()),
-                () -> find(handed).map(Draft::data).orElse(null),
+                () -> find(preparedForm).map(Draft::data).orElse(null),
                 () -> {
                     ObjectNode accepted =
-                            submission.acceptDraft(handed.schema(), FormSubmission.required(data), handed.initial());
-                    keep(handed, accepted);
+                            submission.acceptDraft(preparedForm.schema(), FormSubmission.required(data), preparedForm.initial());
+                    save(preparedForm, accepted);
                     return accepted;
                 });
     }
 
     /** Saves a draft from the page exactly as typed, including invalid values. */
     @Transactional
-    public void keep(TaskForms.Handed handed, ObjectNode typed) {
-        keep(handed, typed, FormVersion.sent().orElse(null));
+    public void save(TaskForms.PreparedForm preparedForm, ObjectNode typed) {
+        save(preparedForm, typed, FormVersion.sent().orElse(null));
     }
 
     @Transactional
-    void keep(TaskForms.Handed handed, ObjectNode typed, @Nullable FormVersion version) {
+    void save(TaskForms.PreparedForm preparedForm, ObjectNode typed, @Nullable FormVersion version) {
         jdbc.sql(
                         """
                         INSERT INTO inbox_start_draft (person, form, topic, data, saved_at, version) VALUES (?, ?, ?, ?, ?, ?)
@@ -110,8 +110,8 @@ public class StartDrafts {
                         """)
                 .params(
                         currentUser.person(),
-                        handed.schema().id(),
-                        handed.topic().toString(),
+                        preparedForm.schema().id(),
+                        preparedForm.topic().toString(),
                         typed.toString(),
                         Timestamp.from(clock.instant()))
                 .param(Objects.toString(version, null))
@@ -119,12 +119,12 @@ public class StartDrafts {
     }
 
     @Transactional
-    public void drop(TaskForms.Handed handed) {
+    public void drop(TaskForms.PreparedForm preparedForm) {
         jdbc.sql("DELETE FROM inbox_start_draft WHERE person = ? AND form = ? AND topic = ?")
                 .params(
                         currentUser.person(),
-                        handed.schema().id(),
-                        handed.topic().toString())
+                        preparedForm.schema().id(),
+                        preparedForm.topic().toString())
                 .update();
     }
 }

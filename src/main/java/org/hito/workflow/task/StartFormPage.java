@@ -21,7 +21,7 @@ import org.hito.platform.AfterRequest;
 import org.hito.platform.PlausibilityWarnings;
 import org.hito.platform.ProblemException;
 import org.hito.platform.idempotency.Idempotency;
-import org.hito.workflow.task.TaskForms.Handed;
+import org.hito.workflow.task.TaskForms.PreparedForm;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.http.HttpStatus;
@@ -70,7 +70,7 @@ public class StartFormPage {
      * @param anyway the message key of that button
      * @param drafts the path to which the page autosaves, or null for the default of all start forms
      */
-    public record Around(
+    public record PageLayout(
             String title,
             @Nullable String lead,
             String button,
@@ -99,7 +99,7 @@ public class StartFormPage {
             }
         }
 
-        public Around(
+        public PageLayout(
                 String title,
                 @Nullable String lead,
                 String button,
@@ -111,24 +111,24 @@ public class StartFormPage {
             this(title, lead, button, about, path, branching, back, initiative, data -> List.of(), ANYWAY, null);
         }
 
-        public Around warning(Function<ObjectNode, List<String>> of) {
+        public PageLayout warning(Function<ObjectNode, List<String>> of) {
             return warning(ANYWAY, of.andThen(texts -> texts.stream()
                     .map(it -> new Warning(it, null, null))
                     .toList()));
         }
 
-        public Around warning(String anyway, Function<ObjectNode, List<Warning>> of) {
-            return new Around(title, lead, button, about, path, branching, back, initiative, of, anyway, drafts);
+        public PageLayout warning(String anyway, Function<ObjectNode, List<Warning>> of) {
+            return new PageLayout(title, lead, button, about, path, branching, back, initiative, of, anyway, drafts);
         }
 
         /** The same page with another subject line. */
-        public Around about(@Nullable String text) {
-            return new Around(title, lead, button, text, path, branching, back, initiative, warnings, anyway, drafts);
+        public PageLayout about(@Nullable String text) {
+            return new PageLayout(title, lead, button, text, path, branching, back, initiative, warnings, anyway, drafts);
         }
 
         /** The same page with other message keys. */
-        public Around texts(String otherTitle, @Nullable String otherLead, String otherButton) {
-            return new Around(
+        public PageLayout texts(String otherTitle, @Nullable String otherLead, String otherButton) {
+            return new PageLayout(
                     otherTitle,
                     otherLead,
                     otherButton,
@@ -143,8 +143,8 @@ public class StartFormPage {
         }
 
         /** The same page with another link back. */
-        public Around back(String page, String text) {
-            return new Around(
+        public PageLayout back(String page, String text) {
+            return new PageLayout(
                     title,
                     lead,
                     button,
@@ -158,8 +158,8 @@ public class StartFormPage {
                     drafts);
         }
 
-        public Around keepingDraftsAt(String place) {
-            return new Around(title, lead, button, about, path, branching, back, initiative, warnings, anyway, place);
+        public PageLayout keepingDraftsAt(String place) {
+            return new PageLayout(title, lead, button, about, path, branching, back, initiative, warnings, anyway, place);
         }
     }
 
@@ -177,34 +177,34 @@ public class StartFormPage {
     }
 
     /** Marks the form as an edit of the stored values. It keeps the version that it was opened with until it is saved. */
-    public static void editing(Handed stored, Model model) {
+    public static void editing(PreparedForm stored, Model model) {
         model.addAttribute(VERSION, FormVersion.sent().orElseGet(() -> version(stored)));
     }
 
-    private static FormVersion version(Handed stored) {
+    private static FormVersion version(PreparedForm stored) {
         return FormVersion.of(stored.data().properties());
     }
 
     /** Shows the initial form, or its draft if one was saved. */
-    public String blank(Around around, Handed handed, Model model) {
-        Optional<StartDrafts.Draft> kept = drafts.find(handed);
-        ObjectNode data = kept.map(it -> FormDataValidator.overlay(handed.schema(), it.data(), handed.initial()))
-                .orElseGet(handed::data);
+    public String blank(PageLayout pageLayout, PreparedForm preparedForm, Model model) {
+        Optional<StartDrafts.Draft> kept = drafts.find(preparedForm);
+        ObjectNode data = kept.map(it -> FormDataValidator.overlay(preparedForm.schema(), it.data(), preparedForm.initial()))
+                .orElseGet(preparedForm::data);
         model.addAttribute("resumed", kept.isPresent());
         kept.map(StartDrafts.Draft::version).ifPresent(it -> model.addAttribute(VERSION, it));
-        return show(around, handed, data, kept, List.of(), model);
+        return show(pageLayout, preparedForm, data, kept, List.of(), model);
     }
 
     /** Re-renders the fields after an answer that others depend on has changed. */
-    public String fields(Around around, Handed handed, MultiValueMap<String, String> params, Model model) {
-        edited(around, handed, TypedForm.plain(params), List.of(), model);
+    public String fields(PageLayout pageLayout, PreparedForm preparedForm, MultiValueMap<String, String> params, Model model) {
+        edited(pageLayout, preparedForm, TypedForm.plain(params), List.of(), model);
         return "form/fields :: fields(form=${form})";
     }
 
     /** Autosaves the input as a draft. */
-    public void keep(Handed handed, MultiValueMap<String, String> params) {
+    public void keep(PreparedForm preparedForm, MultiValueMap<String, String> params) {
         Idempotency.prepare(
-                () -> drafts.keep(handed, browser.decode(handed.schema(), TypedForm.plain(params), handed.initial())));
+                () -> drafts.save(preparedForm, browser.decode(preparedForm.schema(), TypedForm.plain(params), preparedForm.initial())));
     }
 
     /**
@@ -213,33 +213,33 @@ public class StartFormPage {
      * @param act runs the use case with the data and returns the next view
      */
     public String sent(
-            Around around, Handed form, NativeWebRequest request, Model model, Function<ObjectNode, String> act) {
-        return sent(around, form, request, model, null, act);
+            PageLayout pageLayout, PreparedForm form, NativeWebRequest request, Model model, Function<ObjectNode, String> act) {
+        return sent(pageLayout, form, request, model, null, act);
     }
 
     /** @param question message key of the confirmation that the user has yet to give, or null */
     String sent(
-            Around around,
-            Handed form,
+            PageLayout pageLayout,
+            PreparedForm form,
             NativeWebRequest request,
             Model model,
             @Nullable String question,
             Function<ObjectNode, String> act) {
         MultiValueMap<String, String> typed = TypedForm.plain(typed(request));
-        Handed handed = form.on(form.topic().on(request.getParameter(TOPIC)));
+        PreparedForm preparedForm = form.on(form.topic().on(request.getParameter(TOPIC)));
         try {
-            typed = browser.withUploads(handed, typed, files(request), around.initiative());
+            typed = browser.withUploads(preparedForm, typed, files(request), pageLayout.initiative());
             if (HtmlFormDecoder.isEdit(typed)) {
-                return edited(around, handed, typed, List.of(), model);
+                return edited(pageLayout, preparedForm, typed, List.of(), model);
             }
-            ObjectNode data = browser.decode(handed.schema(), typed, handed.initial());
-            return pressed(around, handed, typed, data, question, act, model);
+            ObjectNode data = browser.decode(preparedForm.schema(), typed, preparedForm.initial());
+            return handleButton(pageLayout, preparedForm, typed, data, question, act, model);
         } catch (StaleForm stale) {
             answer(request, HttpStatus.CONFLICT);
-            return merged(around, stale.merge(), model);
+            return merged(pageLayout, stale.merge(), model);
         } catch (FormInvalid invalid) {
             answer(request, HttpStatus.UNPROCESSABLE_CONTENT);
-            return edited(around, handed, typed, invalid.fieldErrors(), model);
+            return edited(pageLayout, preparedForm, typed, invalid.fieldErrors(), model);
         } catch (ProblemException refused) {
             if (!BESIDE.contains(refused.status())) {
                 throw refused;
@@ -248,9 +248,9 @@ public class StartFormPage {
                 AfterRequest.rememberRejection(refused);
             }
             answer(request, refused.status());
-            keep(handed, typed);
+            keep(preparedForm, typed);
             model.addAttribute("refused", refused);
-            return edited(around, handed, typed, List.of(), model);
+            return edited(pageLayout, preparedForm, typed, List.of(), model);
         }
     }
 
@@ -258,9 +258,9 @@ public class StartFormPage {
      * Handles the pressed button. The input is stored as a draft until it is accepted, so that the user can leave and return
      * even after a rejection. The draft is deleted in the command's transaction.
      */
-    private String pressed(
-            Around around,
-            Handed handed,
+    private String handleButton(
+            PageLayout pageLayout,
+            PreparedForm preparedForm,
             MultiValueMap<String, String> typed,
             ObjectNode data,
             @Nullable String question,
@@ -268,14 +268,14 @@ public class StartFormPage {
             Model model) {
         String action = typed.getFirst(HtmlFormDecoder.ACTION);
         if ("discard".equals(action)) {
-            drafts.drop(handed);
-            return again(around);
+            drafts.drop(preparedForm);
+            return again(pageLayout);
         }
-        Idempotency.prepare(() -> drafts.keep(handed, data));
+        Idempotency.prepare(() -> drafts.save(preparedForm, data));
         if ("draft".equals(action)) {
-            return again(around);
+            return again(pageLayout);
         }
-        List<Around.Warning> expected = around.warnings().apply(data);
+        List<PageLayout.Warning> expected = pageLayout.warnings().apply(data);
         // The ordinary submit button does not confirm warnings.
         List<String> confirmed = "anyway".equals(action) ? typed.getOrDefault(WARNED, List.of()) : List.of();
         BooleanSupplier asks =
@@ -287,36 +287,36 @@ public class StartFormPage {
                 // then be rejected.
                 status.setRollbackOnly();
             } else {
-                drafts.drop(handed);
+                drafts.drop(preparedForm);
             }
             return there;
         }));
         if (asks.getAsBoolean()) {
-            return edited(around, handed, typed, List.of(), model);
+            return edited(pageLayout, preparedForm, typed, List.of(), model);
         }
         return question == null
                 ? next
-                : new Confirmation(question, around.about(), around.path(), around.path(), typed).show(model);
+                : new Confirmation(question, pageLayout.about(), pageLayout.path(), pageLayout.path(), typed).show(model);
     }
 
     /** Returns the plausibility warnings that the command raised. */
-    private static Stream<Around.Warning> doubts() {
-        return PlausibilityWarnings.raised().stream().map(it -> new Around.Warning(it.text(), null, null));
+    private static Stream<PageLayout.Warning> doubts() {
+        return PlausibilityWarnings.raised().stream().map(it -> new PageLayout.Warning(it.text(), null, null));
     }
 
     /** The user now sees the other change, so the form and its draft move to the current version. */
-    private String merged(Around around, StaleForm.Merge merge, Model model) {
-        Handed current = merge.current();
+    private String merged(PageLayout pageLayout, StaleForm.Merge merge, Model model) {
+        PreparedForm current = merge.current();
         FormVersion version = version(current);
-        Idempotency.prepare(() -> drafts.keep(current, merge.data(), version));
+        Idempotency.prepare(() -> drafts.save(current, merge.data(), version));
         model.addAttribute(VERSION, version);
-        model.addAttribute("conflict", browser.conflict(merge, around.initiative(), LocaleContextHolder.getLocale()));
-        return show(around, current, merge.data(), drafts.find(current), List.of(), model);
+        model.addAttribute("conflict", browser.conflict(merge, pageLayout.initiative(), LocaleContextHolder.getLocale()));
+        return show(pageLayout, current, merge.data(), drafts.find(current), List.of(), model);
     }
 
-    private String again(Around around) {
+    private String again(PageLayout pageLayout) {
         String query = opened();
-        return "redirect:" + around.path() + (query.isEmpty() || around.path().contains("?") ? "" : "?" + query);
+        return "redirect:" + pageLayout.path() + (query.isEmpty() || pageLayout.path().contains("?") ? "" : "?" + query);
     }
 
     private String opened() {
@@ -342,34 +342,34 @@ public class StartFormPage {
     }
 
     private String edited(
-            Around around, Handed handed, MultiValueMap<String, String> typed, List<FieldError> errors, Model model) {
-        ObjectNode data = HtmlFormDecoder.edit(handed.schema(), typed, handed.initial());
-        ObjectNode shown = FormDataValidator.overlay(handed.schema(), data, handed.initial());
-        return show(around, handed, shown, drafts.find(handed), errors, model);
+            PageLayout pageLayout, PreparedForm preparedForm, MultiValueMap<String, String> typed, List<FieldError> errors, Model model) {
+        ObjectNode data = HtmlFormDecoder.edit(preparedForm.schema(), typed, preparedForm.initial());
+        ObjectNode shown = FormDataValidator.overlay(preparedForm.schema(), data, preparedForm.initial());
+        return show(pageLayout, preparedForm, shown, drafts.find(preparedForm), errors, model);
     }
 
     private String show(
-            Around around,
-            Handed handed,
+            PageLayout pageLayout,
+            PreparedForm preparedForm,
             ObjectNode data,
             Optional<StartDrafts.Draft> kept,
             List<FieldError> errors,
             Model model) {
-        model.addAttribute("around", around);
+        model.addAttribute("around", pageLayout);
         // Warnings are not shown if the command was rejected anyway.
         model.addAttribute(
                 "warnings",
                 model.containsAttribute("refused")
                         ? List.of()
-                        : Stream.concat(around.warnings().apply(data).stream(), doubts())
+                        : Stream.concat(pageLayout.warnings().apply(data).stream(), doubts())
                                 .filter(it -> it.beside(errors))
                                 .toList());
         model.addAttribute("mends", !errors.isEmpty());
-        model.addAttribute("topic", handed.topic().toString());
+        model.addAttribute("topic", preparedForm.topic().toString());
         model.addAttribute("opened", opened());
         model.addAttribute("kept", kept.map(StartDrafts.Draft::savedAt).orElse(null));
         model.addAttribute(
-                "form", browser.view(handed, data, errors, around.initiative(), LocaleContextHolder.getLocale()));
+                "form", browser.view(preparedForm, data, errors, pageLayout.initiative(), LocaleContextHolder.getLocale()));
         return PAGE;
     }
 }

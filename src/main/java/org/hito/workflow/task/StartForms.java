@@ -52,7 +52,7 @@ public class StartForms {
         this.clock = clock;
     }
 
-    public TaskForms.Handed blank(StartableProcess process, UUID initiative) {
+    public TaskForms.PreparedForm blank(StartableProcess process, UUID initiative) {
         return forms.again(
                 deployed.of(process.definition(), process.form()),
                 FormPrefill.NONE,

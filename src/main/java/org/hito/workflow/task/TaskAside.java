@@ -29,7 +29,7 @@ public interface TaskAside {
     }
 
     /** Returns a page of the module that is better for doing the task, because it shows the form together with what to read. */
-    default Optional<String> elsewhere(TaskFacts task) {
+    default Optional<String> alternativePage(TaskFacts task) {
         return Optional.empty();
     }
 }

@@ -21,7 +21,7 @@ import org.hito.form.FormValues;
 import org.hito.form.FormView;
 import org.hito.initiative.document.UploadDocument;
 import org.hito.platform.idempotency.Idempotency;
-import org.hito.workflow.task.TaskForms.Handed;
+import org.hito.workflow.task.TaskForms.PreparedForm;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
@@ -56,7 +56,7 @@ public class TaskBrowserForm {
 
     /** Stores the uploaded files, and returns the form parameters with each file added under its field. */
     public MultiValueMap<String, String> withUploads(
-            Handed handed,
+            PreparedForm preparedForm,
             MultiValueMap<String, String> params,
             MultiValueMap<String, MultipartFile> files,
             @Nullable UUID initiative) {
@@ -64,8 +64,8 @@ public class TaskBrowserForm {
         if (initiative != null) {
             files.forEach((field, sent) -> sent.stream()
                     .filter(file -> !file.isEmpty() && !field.startsWith(FormGrids.FILE))
-                    .forEach(file -> all.add(field, Idempotency.preparing(() -> store(handed, initiative, file)))));
-            grids.importRows(handed.schema(), all, files);
+                    .forEach(file -> all.add(field, Idempotency.preparing(() -> store(preparedForm, initiative, file)))));
+            grids.importRows(preparedForm.schema(), all, files);
         }
         return all;
     }
@@ -75,10 +75,10 @@ public class TaskBrowserForm {
     }
 
     public FormView view(
-            Handed handed, ObjectNode data, List<FieldError> errors, @Nullable UUID initiative, Locale locale) {
-        return FormView.of(handed.schema(), data, errors, id -> document(initiative, id), messages, locale)
-                .withPrefillSources(told(handed, initiative))
-                .withGrids(initiative == null ? Map.of() : grids.views(handed.schema(), data, initiative));
+            PreparedForm preparedForm, ObjectNode data, List<FieldError> errors, @Nullable UUID initiative, Locale locale) {
+        return FormView.of(preparedForm.schema(), data, errors, id -> document(initiative, id), messages, locale)
+                .withPrefillSources(earlierAnswers(preparedForm, initiative))
+                .withGrids(initiative == null ? Map.of() : grids.views(preparedForm.schema(), data, initiative));
     }
 
     /** Describes the other person's change to a stale form. */
@@ -103,9 +103,9 @@ public class TaskBrowserForm {
     }
 
     /** Returns the answers from earlier forms, with their documents. */
-    private Map<String, FormView.PrefilledAnswer> told(Handed handed, @Nullable UUID initiative) {
-        Map<String, FormView.PrefilledAnswer> told = new HashMap<>(handed.known());
-        told.replaceAll((path, prefilledAnswer) -> handed.schema()
+    private Map<String, FormView.PrefilledAnswer> earlierAnswers(PreparedForm preparedForm, @Nullable UUID initiative) {
+        Map<String, FormView.PrefilledAnswer> told = new HashMap<>(preparedForm.known());
+        told.replaceAll((path, prefilledAnswer) -> preparedForm.schema()
                 .field(path)
                 .filter(it -> it.type() == FieldType.FILES)
                 .map(it -> new FormView.PrefilledAnswer(
@@ -131,8 +131,8 @@ public class TaskBrowserForm {
                                 "/documents/" + it.id()));
     }
 
-    private String store(Handed handed, UUID initiative, MultipartFile file) {
+    private String store(PreparedForm preparedForm, UUID initiative, MultipartFile file) {
         String name = Optional.ofNullable(file.getOriginalFilename()).orElse("");
-        return upload.stream(initiative, name, file, handed.reference()).id().toString();
+        return upload.stream(initiative, name, file, preparedForm.reference()).id().toString();
     }
 }

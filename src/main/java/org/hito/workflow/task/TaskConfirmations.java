@@ -22,12 +22,12 @@ public class TaskConfirmations {
     /** The question that is still open. Invalid answers are rejected first, so that nobody confirms in vain. */
     @Transactional
     public Optional<Confirmation> pending(
-            String task, @Nullable String subject, TaskForms.Handed form, MultiValueMap<String, String> typed) {
+            String task, @Nullable String subject, TaskForms.PreparedForm form, MultiValueMap<String, String> typed) {
         return forms.handler(form.schema().id())
                 .flatMap(handler -> Confirmation.pending(handler.getClass(), typed))
                 .map(key -> {
                     forms.accept(
-                            tasks.inHand(task).row(),
+                            tasks.load(task).row(),
                             form,
                             TypedForm.of(form, typed).data());
                     return new Confirmation(key, subject, "/tasks/" + task, "/tasks/" + task, typed);

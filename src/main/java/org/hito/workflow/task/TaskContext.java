@@ -74,7 +74,7 @@ public class TaskContext implements ReadGrant {
 
     /** Empty for other tasks, whose holders read the record itself. */
     public List<EarlierStep> of(String taskId) {
-        TaskInHand inHand = myTasks.inHand(taskId);
+        LoadedTask inHand = myTasks.load(taskId);
         TaskRow task = inHand.row();
         if (task.initiative() == null
                 || task.state() != TaskRow.State.OPEN

@@ -19,8 +19,8 @@ import org.hito.platform.Permission;
 import org.hito.platform.idempotency.Idempotency;
 import org.hito.workflow.engine.DeployedForms;
 import org.hito.workflow.engine.DeployedForms.DeployedForm;
-import org.hito.workflow.prefill.KnownAnswers;
-import org.hito.workflow.prefill.KnownAnswers.Known;
+import org.hito.workflow.prefill.EarlierAnswerFinder;
+import org.hito.workflow.prefill.EarlierAnswerFinder.Known;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
@@ -45,7 +45,7 @@ public class TaskForms {
      * @param topic the topic of a start form
      * @param known answers from other forms, by field path
      */
-    public record Handed(
+    public record PreparedForm(
             DeployedForm form,
             FormSchema schema,
             ObjectNode initial,
@@ -59,8 +59,8 @@ public class TaskForms {
         }
 
         /** Returns a copy in which the field has only the chosen option, preselected. */
-        public Handed choosing(String field, FormOption chosen) {
-            return new Handed(
+        public PreparedForm choosing(String field, FormOption chosen) {
+            return new PreparedForm(
                     form,
                     schema.withChoice(field, List.of(chosen)),
                     initial.deepCopy().put(field, chosen.value()),
@@ -70,7 +70,7 @@ public class TaskForms {
         }
 
         /** Like {@link #choosing}, but returns this form if the field has no option with that value. */
-        public Handed choosingIfOffered(String field, @Nullable String value) {
+        public PreparedForm choosingIfOffered(String field, @Nullable String value) {
             return schema.field(field).stream()
                     .flatMap(it -> it.options().stream())
                     .filter(it -> it.value().equals(value))
@@ -80,12 +80,12 @@ public class TaskForms {
         }
 
         /** Returns a copy in which a multiple-choice field has only its first options, with a help text that says so. */
-        public Handed offeringFirst(String field, int most, String help) {
+        public PreparedForm offeringFirst(String field, int most, String help) {
             List<FormOption> first = schema.field(field).orElseThrow().options().stream()
                     .limit(most)
                     .toList();
             Set<String> values = first.stream().map(FormOption::value).collect(Collectors.toSet());
-            return new Handed(
+            return new PreparedForm(
                     form,
                     schema.withChoice(field, first).withHelp(field, help),
                     among(initial, field, values),
@@ -103,38 +103,38 @@ public class TaskForms {
         }
 
         /** Returns a copy that starts with these answers instead of the draft. */
-        public Handed knowing(ObjectNode answers) {
-            return new Handed(form, schema, initial, FormDataValidator.overlay(schema, answers, initial), topic, known);
+        public PreparedForm withAnswers(ObjectNode answers) {
+            return new PreparedForm(form, schema, initial, FormDataValidator.overlay(schema, answers, initial), topic, known);
         }
 
         /** Returns a copy for a previously chosen record, starting with the known answers. */
-        public Handed about(UUID chosen, ObjectNode known) {
+        public PreparedForm about(UUID chosen, ObjectNode known) {
             return about(chosen.toString(), known);
         }
 
         /** Returns a copy for a choice that has no id. Each choice has its own draft. */
-        public Handed about(String chosen, ObjectNode known) {
-            return knowing(known).on(topic.choosing(chosen));
+        public PreparedForm about(String chosen, ObjectNode known) {
+            return withAnswers(known).on(topic.choosing(chosen));
         }
 
         /** Returns a copy in which these fields are read-only. */
-        public Handed showing(List<String> fields) {
-            return new Handed(form, schema.withReadOnly(fields), initial, data, topic, known);
+        public PreparedForm showing(List<String> fields) {
+            return new PreparedForm(form, schema.withReadOnly(fields), initial, data, topic, known);
         }
 
         /** Returns a copy with one extra question. */
-        public Handed asking(ExtraQuestion question) {
-            return new Handed(form, schema.withExtraQuestion(question), initial, data, topic, known);
+        public PreparedForm asking(ExtraQuestion question) {
+            return new PreparedForm(form, schema.withExtraQuestion(question), initial, data, topic, known);
         }
 
         /** The same form with a changed schema. */
-        public Handed offering(FormSchema other) {
-            return new Handed(form, other, initial, data, topic, known);
+        public PreparedForm offering(FormSchema other) {
+            return new PreparedForm(form, other, initial, data, topic, known);
         }
 
         /** Returns a copy that uses the draft of another topic. */
-        public Handed on(Topic other) {
-            return new Handed(form, schema, initial, data, other, known);
+        public PreparedForm on(Topic other) {
+            return new PreparedForm(form, schema, initial, data, other, known);
         }
 
         /** Returns the data for API clients, without draft values of the wrong type. */
@@ -152,7 +152,7 @@ public class TaskForms {
     private final DeployedForms forms;
     private final FormTextSource texts;
     private final FormSubmission submission;
-    private final KnownAnswers knownAnswers;
+    private final EarlierAnswerFinder earlierAnswerFinder;
     private final ReadOnlyAnswers readOnlyAnswers;
     private final JsonMapper json;
     private final Map<String, FormHandler<?>> handlers;
@@ -164,7 +164,7 @@ public class TaskForms {
             DeployedForms forms,
             FormTextSource texts,
             FormSubmission submission,
-            KnownAnswers knownAnswers,
+            EarlierAnswerFinder earlierAnswerFinder,
             ReadOnlyAnswers readOnlyAnswers,
             JsonMapper json,
             List<FormHandler<?>> handlers,
@@ -173,7 +173,7 @@ public class TaskForms {
         this.forms = forms;
         this.texts = texts;
         this.submission = submission;
-        this.knownAnswers = knownAnswers;
+        this.earlierAnswerFinder = earlierAnswerFinder;
         this.readOnlyAnswers = readOnlyAnswers;
         this.json = json;
         this.handlers = handlers.stream().collect(Collectors.toMap(FormHandler::formId, Function.identity()));
@@ -202,23 +202,23 @@ public class TaskForms {
     }
 
     /** The form of a task, its options and initial data filled in. */
-    Handed hand(TaskInHand task) {
-        return hand(task, it -> localised(forms.latest(it)).title());
+    PreparedForm prepareForDisplay(LoadedTask task) {
+        return prepareForDisplay(task, it -> localised(forms.latest(it)).title());
     }
 
     /**
      * Prepares the form for validating a submission. It skips looking up the titles of earlier forms, which are only
      * displayed.
      */
-    Handed takeBack(TaskInHand task) {
-        return hand(task, it -> it);
+    PreparedForm prepareForValidation(LoadedTask task) {
+        return prepareForDisplay(task, it -> it);
     }
 
-    private Handed hand(TaskInHand task, UnaryOperator<String> title) {
+    private PreparedForm prepareForDisplay(LoadedTask task, UnaryOperator<String> title) {
         return unavailable.prepare(task.row(), () -> prepare(task, title));
     }
 
-    private Handed prepare(TaskInHand task, UnaryOperator<String> title) {
+    private PreparedForm prepare(LoadedTask task, UnaryOperator<String> title) {
         TaskRow row = task.row();
         DeployedForm form = forms.of(row.processDefinition(), row.form());
         Optional<FormHandler<?>> handler = handler(row.form());
@@ -235,36 +235,36 @@ public class TaskForms {
         known.data().properties().stream()
                 .filter(it -> !initial.has(it.getKey()))
                 .forEach(it -> initial.set(it.getKey(), it.getValue()));
-        Handed handed = handed(form, prefill, initial, task.draft(), new Topic(null, null), known);
-        return handler.map(it -> handed.offering(it.offered(row.facts(), handed.schema())))
-                .orElse(handed);
+        PreparedForm preparedForm = handed(form, prefill, initial, task.draft(), new Topic(null, null), known);
+        return handler.map(it -> preparedForm.offering(it.offered(row.facts(), preparedForm.schema())))
+                .orElse(preparedForm);
     }
 
     /** Returns answers from earlier forms, unless this form was submitted before and the user has already seen them. */
-    private Known known(TaskInHand task, FormSchema schema, UnaryOperator<String> title) {
+    private Known known(LoadedTask task, FormSchema schema, UnaryOperator<String> title) {
         UUID initiative = task.row().initiative();
-        return task.entered() != null || initiative == null ? NOTHING : knownAnswers.of(schema, initiative, title);
+        return task.entered() != null || initiative == null ? NOTHING : earlierAnswerFinder.of(schema, initiative, title);
     }
 
     /** Validates and returns the complete answers. Throws with all errors. */
-    public FormSubmission.Accepted accept(TaskRow row, Handed handed, ObjectNode data) {
+    public FormSubmission.Accepted accept(TaskRow row, PreparedForm preparedForm, ObjectNode data) {
         return submission.accept(
-                handed.schema(), data, handed.initial(), row.initiative(), answers -> handler(row.form())
+                preparedForm.schema(), data, preparedForm.initial(), row.initiative(), answers -> handler(row.form())
                         .map(it -> it.between(row.facts(), answers))
                         .orElse(List.of()));
     }
 
     /** Runs the form's handler and returns the process variables that gateways read. */
-    public Map<String, Object> follow(TaskRow row, Handed handed, ObjectNode data) {
+    public Map<String, Object> runHandler(TaskRow row, PreparedForm preparedForm, ObjectNode data) {
         return handler(row.form())
-                .map(it -> handle(it, row.facts(), handed, data))
+                .map(it -> handle(it, row.facts(), preparedForm, data))
                 .orElse(Map.of());
     }
 
     /** Rejects a correction that would undo something that has happened since the earlier answers. */
-    public void mustBeCorrectable(TaskRow row, Handed handed, ObjectNode before, ObjectNode after) {
+    public void mustBeCorrectable(TaskRow row, PreparedForm preparedForm, ObjectNode before, ObjectNode after) {
         handler(row.form())
-                .ifPresent(it -> correction(it, row.facts(), FormDataValidator.carriedOver(handed.schema(), before), after)
+                .ifPresent(it -> correction(it, row.facts(), FormDataValidator.carriedOver(preparedForm.schema(), before), after)
                         .require());
     }
 
@@ -273,23 +273,23 @@ public class TaskForms {
                 task, submission.read(before, handler.type()), submission.read(after, handler.type()));
     }
 
-    private <F> Map<String, Object> handle(FormHandler<F> handler, TaskFacts task, Handed handed, ObjectNode data) {
+    private <F> Map<String, Object> handle(FormHandler<F> handler, TaskFacts task, PreparedForm preparedForm, ObjectNode data) {
         F form = submission.read(data, handler.type());
-        submission.refuse(handed.schema(), handler.check(task, form));
+        submission.rejectIfInvalid(preparedForm.schema(), handler.check(task, form));
         return handler.submitted(task, form);
     }
 
     /** The newest version of a command's form, with its initial data and options. */
-    public Handed blank(String formId, FormPrefill prefill, @Nullable UUID about) {
+    public PreparedForm blank(String formId, FormPrefill prefill, @Nullable UUID about) {
         return handed(forms.latest(formId), prefill, json.createObjectNode(), null, new Topic(about, null), NOTHING);
     }
 
     /** A form that was filled in before, with those answers. */
-    public Handed again(DeployedForm form, FormPrefill prefill, ObjectNode answers, Topic topic) {
+    public PreparedForm again(DeployedForm form, FormPrefill prefill, ObjectNode answers, Topic topic) {
         return handed(form, prefill, FormDataValidator.carriedOver(form.schema(), answers), null, topic, NOTHING);
     }
 
-    private Handed handed(
+    private PreparedForm handed(
             DeployedForm form,
             FormPrefill prefill,
             ObjectNode initial,
@@ -320,7 +320,7 @@ public class TaskForms {
             }
         }
         ObjectNode data = draft == null ? initial.deepCopy() : (ObjectNode) json.readTree(draft);
-        return new Handed(form, schema, initial, data, topic, known.told());
+        return new PreparedForm(form, schema, initial, data, topic, known.told());
     }
 
     /** A deployed form never changes, so each is translated once. */
@@ -332,7 +332,7 @@ public class TaskForms {
     }
 
     /** Returns the form's previous answers, without unticked checkboxes and fields that a newer version has removed. */
-    private ObjectNode entered(TaskInHand task, FormSchema schema) {
+    private ObjectNode entered(LoadedTask task, FormSchema schema) {
         if (task.entered() == null) {
             return json.createObjectNode();
         }

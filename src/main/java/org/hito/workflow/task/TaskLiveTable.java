@@ -18,7 +18,7 @@ final class TaskLiveTable {
 
     private TaskLiveTable() {}
 
-    static LiveTable of(TaskTable table, TaskNames names, TaskThings things, Audience audience, People people) {
+    static LiveTable of(TaskTable table, TaskNames names, TaskCaptions things, Audience audience, People people) {
         Lookup<Names> named = ids -> names(table.all(ids), names, things);
         // The page of a task opens only for those who may do it.
         return LiveTable.of("tasks", "inbox_task it", "/tasks/{it.id}")
@@ -26,7 +26,7 @@ final class TaskLiveTable {
                 // A cast ballot follows the read rule of its round.
                 .where("it.state = 'OPEN' OR it.state = 'DONE' AND it.seat IS NULL")
                 .visibleIf(scope -> scope.worksIn("it.initiative") + " OR "
-                        + inInbox(scope, audience.of(people.current().id())))
+                        + inTaskList(scope, audience.of(people.current().id())))
                 .initiative("it.initiative")
                 .computed("name", Type.TEXT, named, Names::task)
                 .computed("subject", Type.TEXT, named, Names::subject)
@@ -45,7 +45,7 @@ final class TaskLiveTable {
                 .flag("late", "(it.state = 'OPEN' AND NOT it.held AND it.due AT TIME ZONE :zone < :today) IS TRUE");
     }
 
-    private static String inInbox(SearchScope scope, Audience.Answers roles) {
+    private static String inTaskList(SearchScope scope, Audience.PersonKeys roles) {
         scope.bind(roles::bind);
         return """
                 it.state = 'OPEN' AND NOT it.held AND (it.assignee IS NULL OR it.assignee = :person)
@@ -54,14 +54,14 @@ final class TaskLiveTable {
                 .formatted(roles.to("a.key"));
     }
 
-    private static Map<String, Names> names(List<TaskRow> rows, TaskNames names, TaskThings things) {
-        Map<String, TaskThings.Thing> about = things.of(rows);
+    private static Map<String, Names> names(List<TaskRow> rows, TaskNames names, TaskCaptions things) {
+        Map<String, TaskCaptions.TaskCaption> about = things.of(rows);
         return rows.stream().collect(Collectors.toMap(TaskRow::id, row -> {
-            TaskThings.Thing thing = Objects.requireNonNull(about.get(row.id()));
+            TaskCaptions.TaskCaption taskCaption = Objects.requireNonNull(about.get(row.id()));
             return new Names(
                     names.of(row),
-                    thing.subject(),
-                    thing.project() == null ? null : thing.project().name());
+                    taskCaption.subject(),
+                    taskCaption.project() == null ? null : taskCaption.project().name());
         }));
     }
 }

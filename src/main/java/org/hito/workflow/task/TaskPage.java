@@ -29,7 +29,7 @@ public class TaskPage {
      * @param elsewhere a page of another module that is better for doing the task, or null
      * @param guest whether the user holds a step that the chamber has assigned, without being in the initiative's team
      */
-    public record Shown(
+    public record TaskDetails(
             TaskView task,
             State state,
             List<String> holders,
@@ -78,7 +78,7 @@ public class TaskPage {
     private final TaskContext context;
     private final Team team;
     private final UnavailableTasks unavailable;
-    private final ObjectProvider<WhatFollows.Doers> doers;
+    private final ObjectProvider<NextStepFinder.AssigneeNames> doers;
 
     TaskPage(
             MyTasks myTasks,
@@ -90,7 +90,7 @@ public class TaskPage {
             TaskContext context,
             Team team,
             UnavailableTasks unavailable,
-            ObjectProvider<WhatFollows.Doers> doers) {
+            ObjectProvider<NextStepFinder.AssigneeNames> doers) {
         this.myTasks = myTasks;
         this.models = models;
         this.processes = processes;
@@ -104,14 +104,14 @@ public class TaskPage {
     }
 
     @Transactional(readOnly = true)
-    public Shown show(String id) {
-        TaskInHand task = myTasks.inHand(id);
+    public TaskDetails show(String id) {
+        LoadedTask task = myTasks.load(id);
         TaskRow row = task.row();
         boolean guest = row.routing() == TaskRow.Routing.CUSTOM
                 && row.initiative() != null
                 && !team.has(row.initiative(), currentUser.person());
         List<TaskAside> visible = guest ? List.of() : asides;
-        return new Shown(
+        return new TaskDetails(
                 myTasks.view(id),
                 state(row),
                 holders(row),
@@ -127,7 +127,7 @@ public class TaskPage {
                         .filter(it -> !it.lines().isEmpty())
                         .toList(),
                 visible.stream()
-                        .flatMap(it -> it.elsewhere(row.facts()).stream())
+                        .flatMap(it -> it.alternativePage(row.facts()).stream())
                         .findFirst()
                         .orElse(null),
                 place(row),
@@ -153,7 +153,7 @@ public class TaskPage {
                     .toList();
         }
         return row.state() == TaskRow.State.OPEN
-                ? doers.stream().flatMap(it -> it.named(row).stream()).toList()
+                ? doers.stream().flatMap(it -> it.names(row).stream()).toList()
                 : List.of();
     }
 

@@ -187,7 +187,7 @@ public class TaskProjection implements TaskWatcher {
         }
         Set<UUID> holders = router.holders(audience);
         Set<UUID> notified = router.holders(previous);
-        table.address(row.id(), audience, holders);
+        table.changeAudience(row.id(), audience, holders);
         auditLog.record(TaskRecords.entry(
                 row, row.routing() == TaskRow.Routing.FALLBACK ? TaskRecords.FELL_BACK : TaskRecords.REASSIGNED));
         List<String> added = holders.stream()

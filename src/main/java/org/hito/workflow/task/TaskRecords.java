@@ -31,11 +31,11 @@ class TaskRecords implements RecordDeclaration {
 
     private final TaskTable table;
     private final TaskNames names;
-    private final TaskThings things;
+    private final TaskCaptions things;
     private final Audience audience;
     private final People people;
 
-    TaskRecords(TaskTable table, TaskNames names, TaskThings things, Audience audience, People people) {
+    TaskRecords(TaskTable table, TaskNames names, TaskCaptions things, Audience audience, People people) {
         this.table = table;
         this.names = names;
         this.things = things;

@@ -85,7 +85,7 @@ class TaskRouter {
             @Nullable UUID seat,
             TaskAssignment assignment,
             TaskScope scope) {
-        List<String> instead = module(process).instead(process, businessKey, element);
+        List<String> instead = module(process).audienceOverride(process, businessKey, element);
         if (!instead.isEmpty()) {
             return new Route(Routing.STANDARD, instead);
         }

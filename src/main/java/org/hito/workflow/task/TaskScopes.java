@@ -24,10 +24,10 @@ public interface TaskScopes {
     }
 
     /**
-     * Overrides the audience that the model names, with keys from {@link Notices#key}; empty to keep the model's. It is
-     * called when the task is created and by {@link InboxTasks#address}.
+     * Overrides the audience that the model names, with keys from {@link InAppNotifications#key}; empty to keep the model's. It is
+     * called when the task is created and by {@link TaskOperations#changeAudience}.
      */
-    default List<String> instead(String process, String businessKey, String element) {
+    default List<String> audienceOverride(String process, String businessKey, String element) {
         return List.of();
     }
 

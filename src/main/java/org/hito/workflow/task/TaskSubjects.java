@@ -36,7 +36,7 @@ public interface TaskSubjects {
     }
 
     /** Creates a source that loads the subjects of many tasks at once, by the ids that are their business keys. */
-    static TaskSubjects together(String process, Function<Collection<UUID>, Map<UUID, String>> subjects) {
+    static TaskSubjects batched(String process, Function<Collection<UUID>, Map<UUID, String>> subjects) {
         return new TaskSubjects() {
             @Override
             public Set<String> processes() {

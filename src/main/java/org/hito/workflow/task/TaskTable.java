@@ -138,7 +138,7 @@ class TaskTable {
     }
 
     /** Loads the task with its audience, draft and previous answers in one statement. */
-    Optional<TaskInHand> find(String id) {
+    Optional<LoadedTask> find(String id) {
         return RequestCache.read(new One(id), () -> jdbc.sql(
                         """
                         SELECT t.*, d.data AS draft, d.saved_at, e.data AS entered,
@@ -151,7 +151,7 @@ class TaskTable {
                         WHERE t.id = ?
                         """)
                 .param(id)
-                .query((row, n) -> new TaskInHand(
+                .query((row, n) -> new LoadedTask(
                         ROW.mapRow(row, n),
                         List.of((String[]) row.getArray("audience").getArray()),
                         row.getString("entered"),
@@ -163,14 +163,14 @@ class TaskTable {
     private record One(String id) {}
 
     List<TaskRow> page(
-            Audience.Answers answers,
+            Audience.PersonKeys personKeys,
             MyTasks.Scope scope,
             @Nullable UUID initiative,
             @Nullable Instant afterDue,
             @Nullable String afterId,
             int rows) {
         var query =
-                answers.bind(jdbc.sql(TasksOfPerson.sql(answers, initiative != null, scope, afterId != null, rows)));
+                personKeys.bind(jdbc.sql(TaskListSql.sql(personKeys, initiative != null, scope, afterId != null, rows)));
         query = initiative == null ? query : query.param("initiative", initiative);
         query = afterId == null || afterDue == null
                 ? query
@@ -179,9 +179,9 @@ class TaskTable {
     }
 
     /** @param days the starts of consecutive days, and the end of the last */
-    List<TaskRow> ofDays(Audience.Answers answers, List<Instant> days, Set<String> without, int rows) {
+    List<TaskRow> ofDays(Audience.PersonKeys personKeys, List<Instant> days, Set<String> without, int rows) {
         String[] bounds = days.stream().map(Instant::toString).toArray(String[]::new);
-        return answers.bind(jdbc.sql(TasksOfPerson.ofDays(answers)))
+        return personKeys.bind(jdbc.sql(TaskListSql.ofDays(personKeys)))
                 .param("first", bounds[0])
                 .param("last", bounds[bounds.length - 1])
                 .param("begins", Arrays.copyOf(bounds, bounds.length - 1))
@@ -273,9 +273,9 @@ class TaskTable {
     }
 
     /** Returns those of the tasks whose audience matches these keys. */
-    Set<String> forAny(Collection<String> tasks, Audience.Answers answers) {
-        return answers.bind(jdbc.sql(
-                        "SELECT DISTINCT task FROM inbox_audience WHERE task = ANY (:tasks) AND " + answers.to("key")))
+    Set<String> forAny(Collection<String> tasks, Audience.PersonKeys personKeys) {
+        return personKeys.bind(jdbc.sql(
+                        "SELECT DISTINCT task FROM inbox_audience WHERE task = ANY (:tasks) AND " + personKeys.to("key")))
                 .param("tasks", tasks.toArray(String[]::new))
                 .query(String.class)
                 .set();
@@ -379,12 +379,12 @@ class TaskTable {
     }
 
     /** Replaces the task's audience and deletes its draft. */
-    void address(String id, Collection<String> keys) {
-        address(id, keys, Set.of());
+    void changeAudience(String id, Collection<String> keys) {
+        changeAudience(id, keys, Set.of());
     }
 
     /** @param remaining the people who keep their claim and their draft */
-    void address(String id, Collection<String> keys, Set<UUID> remaining) {
+    void changeAudience(String id, Collection<String> keys, Set<UUID> remaining) {
         jdbc.sql(
                         """
                         WITH before AS (DELETE FROM inbox_audience WHERE task = :task AND key <> ALL (:keys)),
@@ -404,7 +404,7 @@ class TaskTable {
                 .update();
     }
 
-    void handOn(String businessKey, UUID from, UUID to) {
+    void transfer(String businessKey, UUID from, UUID to) {
         jdbc.sql(
                         """
                         WITH open AS (SELECT id FROM inbox_task WHERE state = 'OPEN' AND business_key = :key),

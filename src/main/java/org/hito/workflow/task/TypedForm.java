@@ -24,8 +24,8 @@ public record TypedForm(FormSchema schema, ObjectNode initial, MultiValueMap<Str
         return new TypedForm(schema, initial, plain(params));
     }
 
-    public static TypedForm of(TaskForms.Handed handed, MultiValueMap<String, String> params) {
-        return of(handed.schema(), handed.initial(), params);
+    public static TypedForm of(TaskForms.PreparedForm preparedForm, MultiValueMap<String, String> params) {
+        return of(preparedForm.schema(), preparedForm.initial(), params);
     }
 
     /** Returns the request parameters without the CSRF token and the idempotency key. */

@@ -45,19 +45,19 @@ public class PendingWork {
     }
 
     /** Validates the parameters of a request. */
-    public InboxFilter filter(
+    public TaskListFilter filter(
             @Nullable String type,
             @Nullable UUID initiative,
-            InboxFilter.@Nullable DueWithin due,
+            TaskListFilter.@Nullable DueWithin due,
             @Nullable String scope) {
         if (type != null && !type.isEmpty() && !types().contains(type)) {
             throw new BadInput("problem.bad-pending-type", String.join(", ", types()));
         }
         MyTasks.Scope.of(scope);
-        return new InboxFilter(Objects.toString(type, ""), initiative, due, Objects.toString(scope, ""));
+        return new TaskListFilter(Objects.toString(type, ""), initiative, due, Objects.toString(scope, ""));
     }
 
-    public PageOf<PendingItem> page(InboxFilter filter, @Nullable String after, int limit) {
+    public PageOf<PendingItem> page(TaskListFilter filter, @Nullable String after, int limit) {
         Cursor cursor = Objects.requireNonNullElse(Cursor.parse(after, 2), Cursor.of("", ""));
         String afterTask = cursor.part(0);
         String afterDeadline = cursor.part(1);
@@ -81,7 +81,7 @@ public class PendingWork {
         Stream<Entry> first = tasks.page(null, MyTasks.Scope.BOTH, null, limit).items().stream()
                 .filter(shownElsewhere.negate())
                 .map(it -> new Entry(item(it), it.cursor()));
-        return byDueDate(first, deadlines(new InboxFilter("", null, null, ""), "", limit))
+        return byDueDate(first, deadlines(new TaskListFilter("", null, null, ""), "", limit))
                 .limit(limit)
                 .map(Entry::item)
                 .toList();
@@ -93,7 +93,7 @@ public class PendingWork {
                         it -> Objects.requireNonNullElse(it.item().due(), LocalDate.MAX)));
     }
 
-    private Stream<Entry> tasks(InboxFilter filter, String after, int limit) {
+    private Stream<Entry> tasks(TaskListFilter filter, String after, int limit) {
         if (!filter.type().isEmpty() && !filter.type().equals(TASK)) {
             return Stream.empty();
         }
@@ -107,7 +107,7 @@ public class PendingWork {
         return item.overdue() || (item.due() != null && !item.due().isAfter(day));
     }
 
-    private Stream<Entry> deadlines(InboxFilter filter, String after, int limit) {
+    private Stream<Entry> deadlines(TaskListFilter filter, String after, int limit) {
         if (!filter.scope().isEmpty()) {
             return Stream.empty();
         }
@@ -116,7 +116,7 @@ public class PendingWork {
         return deadlines.pending(wanted, after, limit).stream().map(it -> new Entry(item(it), it.cursor()));
     }
 
-    private @Nullable LocalDate until(InboxFilter filter) {
+    private @Nullable LocalDate until(TaskListFilter filter) {
         return filter.due() == null ? null : filter.due().lastDay(calendar.today());
     }
 

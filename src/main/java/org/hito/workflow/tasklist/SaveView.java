@@ -33,7 +33,7 @@ public class SaveView implements InputCommand<None, SaveView.SavedViewInput, Sav
             @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String name,
             @Nullable String type,
             @Nullable UUID initiative,
-            InboxFilter.@Nullable DueWithin due,
+            TaskListFilter.@Nullable DueWithin due,
             @Nullable String scope) {}
 
     private final SavedViews views;
@@ -53,7 +53,7 @@ public class SaveView implements InputCommand<None, SaveView.SavedViewInput, Sav
     public SavedView execute(None none, SavedViewInput input, InputCheck check) {
         String name = check.line("name", input.name(), MAX_NAME);
         check.validate();
-        InboxFilter filter = work.filter(input.type(), input.initiative(), input.due(), input.scope());
+        TaskListFilter filter = work.filter(input.type(), input.initiative(), input.due(), input.scope());
         List<SavedView> mine = views.mine();
         Optional<UUID> replaced = mine.stream()
                 .filter(it -> it.name().equalsIgnoreCase(name))

@@ -17,7 +17,7 @@ import org.hito.platform.CurrentUser;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.hito.platform.Rows;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.InAppNotifications;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -29,7 +29,7 @@ public class Colleagues {
     private final Team team;
     private final Initiatives initiatives;
     private final People people;
-    private final Notices notices;
+    private final InAppNotifications inAppNotifications;
     private final ApplicationEventPublisher events;
     private final CurrentUser currentUser;
     private final JdbcClient jdbc;
@@ -38,14 +38,14 @@ public class Colleagues {
             Team team,
             Initiatives initiatives,
             People people,
-            Notices notices,
+            InAppNotifications inAppNotifications,
             ApplicationEventPublisher events,
             CurrentUser currentUser,
             JdbcClient jdbc) {
         this.team = team;
         this.initiatives = initiatives;
         this.people = people;
-        this.notices = notices;
+        this.inAppNotifications = inAppNotifications;
         this.events = events;
         this.currentUser = currentUser;
         this.jdbc = jdbc;
@@ -100,8 +100,8 @@ public class Colleagues {
         if (recipients.isEmpty()) {
             return;
         }
-        notices.put(
-                recipients.stream().map(it -> Notices.key("person", it)).toList(),
+        inAppNotifications.put(
+                recipients.stream().map(it -> InAppNotifications.key("person", it)).toList(),
                 event,
                 Map.of(
                         "sender",

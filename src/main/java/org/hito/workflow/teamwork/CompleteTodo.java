@@ -6,7 +6,7 @@ import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.Redirect;
 import org.hito.platform.Permission;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.InAppNotifications;
 
 /** Marks a to-do as done and notifies its creator. A repeating to-do is followed by its next occurrence. */
 @CommandRoute(
@@ -21,15 +21,15 @@ public class CompleteTodo implements ButtonCommand<Todo, Todo> {
     private final Todos todos;
     private final TodoTable table;
     private final Colleagues colleagues;
-    private final Notices notices;
+    private final InAppNotifications inAppNotifications;
     private final AuditLog auditLog;
     private final TodoWriter writer;
 
-    CompleteTodo(Todos todos, TodoTable table, Colleagues colleagues, Notices notices, AuditLog auditLog, TodoWriter writer) {
+    CompleteTodo(Todos todos, TodoTable table, Colleagues colleagues, InAppNotifications inAppNotifications, AuditLog auditLog, TodoWriter writer) {
         this.todos = todos;
         this.table = table;
         this.colleagues = colleagues;
-        this.notices = notices;
+        this.inAppNotifications = inAppNotifications;
         this.auditLog = auditLog;
         this.writer = writer;
     }
@@ -43,7 +43,7 @@ public class CompleteTodo implements ButtonCommand<Todo, Todo> {
     public Todo execute(Todo before) {
         Todo todo = table.setDone(before.id(), true);
         auditLog.record(TeamworkRecords.TODOS.entry(TeamworkRecords.COMPLETED, todo));
-        notices.withdraw(todo.path());
+        inAppNotifications.withdraw(todo.path());
         colleagues.send("todo.completed", todo.initiative(), Set.of(todo.createdBy()), todo.title(), todo.path());
         writer.addNext(before);
         return todo;

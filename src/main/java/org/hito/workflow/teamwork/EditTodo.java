@@ -11,7 +11,7 @@ import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.InAppNotifications;
 import org.hito.workflow.task.TaskForms;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -29,14 +29,14 @@ public class EditTodo implements FormCommand<Todo, Todo>, Edit<Todo> {
     private final Todos todos;
     private final TodoTable table;
     private final Colleagues colleagues;
-    private final Notices notices;
+    private final InAppNotifications inAppNotifications;
     private final AuditLog auditLog;
 
-    EditTodo(Todos todos, TodoTable table, Colleagues colleagues, Notices notices, AuditLog auditLog) {
+    EditTodo(Todos todos, TodoTable table, Colleagues colleagues, InAppNotifications inAppNotifications, AuditLog auditLog) {
         this.todos = todos;
         this.table = table;
         this.colleagues = colleagues;
-        this.notices = notices;
+        this.inAppNotifications = inAppNotifications;
         this.auditLog = auditLog;
     }
 
@@ -64,7 +64,7 @@ public class EditTodo implements FormCommand<Todo, Todo>, Edit<Todo> {
 
     /** A regional copy of the form may lack the recurrence. */
     @Override
-    public TaskForms.Handed adjust(TaskForms.Handed form, Todo todo) {
+    public TaskForms.PreparedForm adjust(TaskForms.PreparedForm form, Todo todo) {
         if (form.schema().field("repeats").isEmpty()) {
             form.initial().remove("repeats");
         }
@@ -78,7 +78,7 @@ public class EditTodo implements FormCommand<Todo, Todo>, Edit<Todo> {
         Todo todo = table.edit(before.id(), form, repeats);
         auditLog.record(TeamworkRecords.TODOS.entry(TeamworkRecords.EDITED, todo));
         if (!todo.assignee().equals(before.assignee())) {
-            notices.withdraw(todo.path());
+            inAppNotifications.withdraw(todo.path());
             colleagues.send("todo.assigned", todo.initiative(), Set.of(todo.assignee()), todo.title(), todo.path());
         }
         return todo;

@@ -6,7 +6,7 @@ import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.platform.Permission;
 import org.hito.platform.StateConflict;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.InAppNotifications;
 
 /** Returns a completed to-do to its assignee. */
 @CommandRoute(
@@ -21,14 +21,14 @@ public class ReopenTodo implements ButtonCommand<Todo, Todo> {
     private final Todos todos;
     private final TodoTable table;
     private final Colleagues colleagues;
-    private final Notices notices;
+    private final InAppNotifications inAppNotifications;
     private final AuditLog auditLog;
 
-    ReopenTodo(Todos todos, TodoTable table, Colleagues colleagues, Notices notices, AuditLog auditLog) {
+    ReopenTodo(Todos todos, TodoTable table, Colleagues colleagues, InAppNotifications inAppNotifications, AuditLog auditLog) {
         this.todos = todos;
         this.table = table;
         this.colleagues = colleagues;
-        this.notices = notices;
+        this.inAppNotifications = inAppNotifications;
         this.auditLog = auditLog;
     }
 
@@ -41,7 +41,7 @@ public class ReopenTodo implements ButtonCommand<Todo, Todo> {
     public Todo execute(Todo before) {
         Todo todo = table.setDone(before.id(), false);
         auditLog.record(TeamworkRecords.TODOS.entry(TeamworkRecords.REOPENED, todo));
-        notices.withdraw(todo.path());
+        inAppNotifications.withdraw(todo.path());
         colleagues.send("todo.assigned", todo.initiative(), Set.of(todo.assignee()), todo.title(), todo.path());
         return todo;
     }

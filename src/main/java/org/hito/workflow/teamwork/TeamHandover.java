@@ -15,8 +15,8 @@ import org.hito.initiative.Initiatives;
 import org.hito.initiative.Successors;
 import org.hito.initiative.Team;
 import org.hito.initiative.TeamChanged;
-import org.hito.workflow.task.InboxTasks;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.TaskOperations;
+import org.hito.workflow.task.InAppNotifications;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
@@ -30,23 +30,23 @@ class TeamHandover {
 
     private final Successors successors;
     private final TodoTable todos;
-    private final InboxTasks tasks;
+    private final TaskOperations tasks;
     private final Colleagues colleagues;
     private final Team team;
     private final Initiatives initiatives;
     private final People people;
-    private final Notices notices;
+    private final InAppNotifications inAppNotifications;
     private final AuditLog auditLog;
 
     TeamHandover(
             Successors successors,
             TodoTable todos,
-            InboxTasks tasks,
+            TaskOperations tasks,
             Colleagues colleagues,
             Team team,
             Initiatives initiatives,
             People people,
-            Notices notices,
+            InAppNotifications inAppNotifications,
             AuditLog auditLog) {
         this.successors = successors;
         this.todos = todos;
@@ -55,7 +55,7 @@ class TeamHandover {
         this.team = team;
         this.initiatives = initiatives;
         this.people = people;
-        this.notices = notices;
+        this.inAppNotifications = inAppNotifications;
         this.auditLog = auditLog;
     }
 
@@ -64,9 +64,9 @@ class TeamHandover {
         UUID initiative = change.initiative();
         boolean gone = !change.joined() && !team.has(initiative, change.person());
         if (!change.joined()) {
-            tasks.giveBack(List.of(change.person()), change.role().modelName(), initiative);
+            tasks.releaseClaims(List.of(change.person()), change.role().modelName(), initiative);
             if (gone) {
-                tasks.giveBackAll(change.person(), initiative);
+                tasks.releaseAllClaims(change.person(), initiative);
             }
             reassignTodos(initiative, change.successor());
         }
@@ -74,8 +74,8 @@ class TeamHandover {
             announce(change);
             if (gone) {
                 // Not linked to the initiative, which the person no longer sees.
-                notices.put(
-                        List.of(Notices.key("person", change.person())),
+                inAppNotifications.put(
+                        List.of(InAppNotifications.key("person", change.person())),
                         "team.removed",
                         Map.of("name", initiatives.get(initiative).name(), "path", "/initiatives"),
                         null);
@@ -92,7 +92,7 @@ class TeamHandover {
         successors.in(initiative, preferred, role -> true).ifPresent(handover -> {
             for (Todo todo : todos.reassign(initiative, handover.remaining(), handover.person())) {
                 auditLog.record(TeamworkRecords.TODOS.entry(TeamworkRecords.EDITED, todo));
-                notices.withdraw(todo.path());
+                inAppNotifications.withdraw(todo.path());
             }
         });
     }

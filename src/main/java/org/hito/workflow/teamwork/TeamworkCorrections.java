@@ -7,7 +7,7 @@ import org.hito.platform.CurrentUser;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.InAppNotifications;
 import org.springframework.stereotype.Component;
 
 /** The rules and the side effects of correcting and annulling to-dos and comments. */
@@ -19,7 +19,7 @@ public class TeamworkCorrections {
     private final TeamComments comments;
     private final TeamCommentTable commentTable;
     private final Colleagues colleagues;
-    private final Notices notices;
+    private final InAppNotifications inAppNotifications;
     private final CurrentUser currentUser;
 
     TeamworkCorrections(
@@ -28,14 +28,14 @@ public class TeamworkCorrections {
             TeamComments comments,
             TeamCommentTable commentTable,
             Colleagues colleagues,
-            Notices notices,
+            InAppNotifications inAppNotifications,
             CurrentUser currentUser) {
         this.todos = todos;
         this.table = table;
         this.comments = comments;
         this.commentTable = commentTable;
         this.colleagues = colleagues;
-        this.notices = notices;
+        this.inAppNotifications = inAppNotifications;
         this.currentUser = currentUser;
     }
 
@@ -51,7 +51,7 @@ public class TeamworkCorrections {
     public void todoChanged(UUID id, UUID formerAssignee) {
         Optional<Todo> todo = table.find(id);
         if (todo.filter(it -> it.assignee().equals(formerAssignee)).isEmpty()) {
-            notices.withdraw("/todos/" + id);
+            inAppNotifications.withdraw("/todos/" + id);
             todo.filter(it -> !it.done())
                     .ifPresent(it -> colleagues.send(
                             "todo.assigned", it.initiative(), Set.of(it.assignee()), it.title(), it.path()));
@@ -73,7 +73,7 @@ public class TeamworkCorrections {
     /** Withdraws the notifications of a conversation whose last comment was annulled. */
     public void commentChanged(String kind, UUID subject) {
         if (commentTable.about(subject, null, 1).items().isEmpty()) {
-            notices.withdraw(CommentSubject.thread(kind, subject));
+            inAppNotifications.withdraw(CommentSubject.thread(kind, subject));
         }
     }
 }

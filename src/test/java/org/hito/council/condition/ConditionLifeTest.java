@@ -34,7 +34,7 @@ import org.hito.testing.HitoTest;
 import org.hito.testing.SendsTwice;
 import org.hito.workflow.task.CompleteTask;
 import org.hito.workflow.task.MyTasks;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.InAppNotifications;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -83,7 +83,7 @@ class ConditionLifeTest {
     CompleteTask complete;
 
     @Autowired
-    Notices notices;
+    InAppNotifications inAppNotifications;
 
     @Autowired
     ManagementService management;
@@ -164,8 +164,8 @@ class ConditionLifeTest {
                 .singleElement()
                 .satisfies(it -> assertThat(it.initiative()).isEqualTo(council.initiative()));
         assertThat(running(set)).isZero();
-        scene.run(council.director(), () -> assertThat(notices.mine(10))
-                .extracting(Notices.Notice::event)
+        scene.run(council.director(), () -> assertThat(inAppNotifications.mine(10))
+                .extracting(InAppNotifications.InAppNotification::event)
                 .contains("council.condition-due", "council.condition-lapsed"));
         assertThat(scene.trail(council)).contains("council.condition-reminded", "council.condition-lapsed");
     }

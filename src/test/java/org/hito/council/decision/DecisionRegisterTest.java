@@ -28,7 +28,7 @@ import org.hito.testing.As;
 import org.hito.testing.CouncilCommands;
 import org.hito.testing.HitoTest;
 import org.hito.testing.PdfUa;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.InAppNotifications;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -56,7 +56,7 @@ class DecisionRegisterTest {
     DecisionReviewReminders reviews;
 
     @Autowired
-    Notices notices;
+    InAppNotifications inAppNotifications;
 
     @Autowired
     MessageFormatter messageFormatter;
@@ -254,7 +254,7 @@ class DecisionRegisterTest {
 
     /** The sentences of notices that lead to the decision. */
     private List<String> told(UUID person, UUID decision) {
-        return scene.as(person, () -> notices.mine(50)).stream()
+        return scene.as(person, () -> inAppNotifications.mine(50)).stream()
                 .filter(it -> ("/decisions/" + decision).equals(it.path()))
                 .map(it -> messageFormatter.format("notice." + it.event(), it.args()))
                 .toList();

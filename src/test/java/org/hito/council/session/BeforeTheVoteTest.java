@@ -19,8 +19,8 @@ import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
 import org.hito.testing.SendsTwice;
-import org.hito.workflow.task.Awaited;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.PendingActionCollector;
+import org.hito.workflow.task.InAppNotifications;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -47,10 +47,10 @@ class BeforeTheVoteTest {
     MovableClock clock;
 
     @Autowired
-    Awaited awaited;
+    PendingActionCollector pendingActionCollector;
 
     @Autowired
-    Notices notices;
+    InAppNotifications inAppNotifications;
 
     @Autowired
     MockMvc mvc;
@@ -124,7 +124,7 @@ class BeforeTheVoteTest {
         String asked = client.ok(
                 council.members().get(1), post(round + "/questions"), "{\"text\":\"¿Cuántas empresas firmaron?\"}");
         String question = round + "/questions/" + JsonPath.read(asked, "$[0].id") + "/answer";
-        assertThat(scene.as(council.director(), awaited::mine))
+        assertThat(scene.as(council.director(), pendingActionCollector::mine))
                 .anyMatch(it -> it.key().equals("council.question.awaited"));
         client.refused(403, council.members().get(2), post(question), "{\"text\":\"Muchas\"}");
         client.ok(council.director(), post(question), "{\"text\":\"Doce\"}");
@@ -192,7 +192,7 @@ class BeforeTheVoteTest {
     private List<String> noticesOf(UUID person) {
         return scene.as(
                 person,
-                () -> notices.mine(20).stream().map(Notices.Notice::event).toList());
+                () -> inAppNotifications.mine(20).stream().map(InAppNotifications.InAppNotification::event).toList());
     }
 
     private static String phoned(Before council, int seat, String vote) {

@@ -30,7 +30,7 @@ import org.hito.platform.MovableClock;
 import org.hito.platform.StateConflict;
 import org.hito.testing.CouncilCommands;
 import org.hito.testing.HitoTest;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.InAppNotifications;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import tools.jackson.databind.node.ObjectNode;
@@ -49,7 +49,7 @@ class SessionEdgeTest {
     Bodies bodies;
 
     @Autowired
-    Notices notices;
+    InAppNotifications inAppNotifications;
 
     @Autowired
     CouncilCommands councils;
@@ -116,8 +116,8 @@ class SessionEdgeTest {
         String grown = client.ok(secretary, post(session + "/items"), more);
         assertThat(JsonPath.<List<String>>read(grown, "$.agenda[*].title"))
                 .containsExactly("M1 Actores movilizados", "Sede de la feria", "Sede de la feria");
-        scene.run(council.members().get(2), () -> assertThat(notices.mine(10))
-                .extracting(Notices.Notice::event)
+        scene.run(council.members().get(2), () -> assertThat(inAppNotifications.mine(10))
+                .extracting(InAppNotifications.InAppNotification::event)
                 .contains("council.session-agenda-changed"));
         for (int point : List.of(3, 1)) {
             client.ok(

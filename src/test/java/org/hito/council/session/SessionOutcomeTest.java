@@ -22,8 +22,8 @@ import org.hito.integration.event.EventFeed;
 import org.hito.platform.MovableClock;
 import org.hito.testing.CouncilCommands;
 import org.hito.testing.HitoTest;
-import org.hito.workflow.task.Awaited;
-import org.hito.workflow.task.AwaitedAct;
+import org.hito.workflow.task.PendingActionCollector;
+import org.hito.workflow.task.PendingAction;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -42,7 +42,7 @@ class SessionOutcomeTest {
     CouncilCommands councils;
 
     @Autowired
-    Awaited awaited;
+    PendingActionCollector pendingActionCollector;
 
     @Autowired
     MovableClock clock;
@@ -235,8 +235,8 @@ class SessionOutcomeTest {
                 .single();
     }
 
-    private List<AwaitedAct> awaited(UUID person) {
-        return scene.as(person, awaited::mine).stream()
+    private List<PendingAction> awaited(UUID person) {
+        return scene.as(person, pendingActionCollector::mine).stream()
                 .filter(it -> it.key().equals("council.session.points-awaited"))
                 .toList();
     }

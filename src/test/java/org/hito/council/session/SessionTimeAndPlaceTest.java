@@ -10,15 +10,15 @@ import java.time.LocalDate;
 import java.util.List;
 import org.hito.council.rule.CouncilRule;
 import org.hito.testing.Answer;
-import org.hito.workflow.task.AwaitedAct;
-import org.hito.workflow.task.AwaitedActs;
+import org.hito.workflow.task.PendingAction;
+import org.hito.workflow.task.PendingActions;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
 class SessionTimeAndPlaceTest extends SessionFixture {
 
     @Autowired
-    List<AwaitedActs> awaited;
+    List<PendingActions> awaited;
 
     @Test
     void a_session_with_absentees_starts_at_most_half_an_hour_early() throws Exception {
@@ -106,7 +106,7 @@ class SessionTimeAndPlaceTest extends SessionFixture {
         assertThat(reminders()).isEmpty();
     }
 
-    private List<AwaitedAct> reminders() {
+    private List<PendingAction> reminders() {
         return scene.as(council.chair(), () -> awaited.stream()
                 .flatMap(it -> it.mine().stream())
                 .filter(it -> it.key().startsWith("portfolio.left.CHAIR"))

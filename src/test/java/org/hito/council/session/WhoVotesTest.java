@@ -19,7 +19,7 @@ import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
-import org.hito.workflow.task.Awaited;
+import org.hito.workflow.task.PendingActionCollector;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;
@@ -41,7 +41,7 @@ class WhoVotesTest {
     MovableClock clock;
 
     @Autowired
-    Awaited awaited;
+    PendingActionCollector pendingActionCollector;
 
     @Autowired
     MockMvc mvc;
@@ -133,7 +133,7 @@ class WhoVotesTest {
         String round = "/api/rounds/" + scene.last(council).id();
         client.ok(council.members().get(1), post(round + "/questions"), "{\"text\":\"¿Cuántas empresas firmaron?\"}");
         client.refused(403, council.director(), post(round + "/questions"), "{\"text\":\"¿Y yo?\"}");
-        assertThat(scene.as(council.director(), awaited::mine))
+        assertThat(scene.as(council.director(), pendingActionCollector::mine))
                 .anyMatch(it -> it.key().equals("council.question.awaited"));
 
         clock.moveTo(client.planned(session, secretary));
@@ -144,7 +144,7 @@ class WhoVotesTest {
                         mvc, 200, get("/rounds/" + scene.last(council).id()).with(as.visitor(secretary))))
                 .contains("<span class=\"state\">Sin quórum</span></p>");
         client.ok(secretary, post(session + "/close"), "{}");
-        assertThat(scene.as(council.chair(), awaited::mine))
+        assertThat(scene.as(council.chair(), pendingActionCollector::mine))
                 .anyMatch(it -> it.key().equals("portfolio.left.CHAIR.no-quorum"));
     }
 }

@@ -94,8 +94,8 @@ public class CreationScene {
         person("professional", "PROFESSIONAL");
         person("secretary", "SECRETARY");
         UUID initiative = as(director, () -> {
-            TaskForms.Handed handed = inTransaction(() -> commands.form(RegisterInitiativeCommand.class, null));
-            ObjectNode data = new SchemaClient("").answer(handed.schema(), handed.initial());
+            TaskForms.PreparedForm preparedForm = inTransaction(() -> commands.form(RegisterInitiativeCommand.class, null));
+            ObjectNode data = new SchemaClient("").answer(preparedForm.schema(), preparedForm.initial());
             data.put("name", "Iniciativa " + UUID.randomUUID());
             return commands.submit(RegisterInitiativeCommand.class, (UUID) null, data)
                     .id();
@@ -197,8 +197,8 @@ public class CreationScene {
 
     public String work(Stage stage, MyTasks.TaskView task, Consumer<ObjectNode> change) {
         as(stage.director(), () -> {
-            TaskForms.Handed handed = handle.form(task.id());
-            ObjectNode data = stage.client().answer(handed.schema(), handed.data());
+            TaskForms.PreparedForm preparedForm = handle.form(task.id());
+            ObjectNode data = stage.client().answer(preparedForm.schema(), preparedForm.data());
             change.accept(data);
             complete.execute(task.id(), data);
             return task;

@@ -36,7 +36,7 @@ import org.hito.workflow.engine.Models;
 import org.hito.workflow.engine.Processes;
 import org.hito.workflow.engine.Processes.ProcessNode;
 import org.hito.workflow.task.MyTasks;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.InAppNotifications;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.dao.DataAccessException;
@@ -67,7 +67,7 @@ class InitiativeLifeTest {
     Dossiers dossiers;
 
     @Autowired
-    Notices notices;
+    InAppNotifications inAppNotifications;
 
     @Autowired
     ManagementService management;
@@ -435,7 +435,7 @@ class InitiativeLifeTest {
     }
 
     private long notices(Stage stage, java.util.UUID person) {
-        return scene.as(person, () -> notices.mine(100).stream()
+        return scene.as(person, () -> inAppNotifications.mine(100).stream()
                 .filter(it -> stage.initiative().equals(it.initiative()))
                 .count());
     }

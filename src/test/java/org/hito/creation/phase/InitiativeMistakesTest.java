@@ -358,7 +358,7 @@ class InitiativeMistakesTest {
         FormCommands commands = beans.getBean(FormCommands.class);
         return "/projects/"
                 + scene.as(director, () -> {
-                    TaskForms.Handed form =
+                    TaskForms.PreparedForm form =
                             scene.inTransaction(() -> commands.form(ProposeProjectStart.class, stage.initiative()));
                     ObjectNode data = stage.client()
                             .answer(form.schema(), form.initial())

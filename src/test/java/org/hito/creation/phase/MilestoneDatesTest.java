@@ -20,7 +20,7 @@ import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
-import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.InAppNotifications;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -44,7 +44,7 @@ class MilestoneDatesTest {
     Commands commands;
 
     @Autowired
-    Notices notices;
+    InAppNotifications inAppNotifications;
 
     @Autowired
     MovableClock clock;
@@ -148,8 +148,8 @@ class MilestoneDatesTest {
     void news_grows_old_and_a_delay_does_not() {
         Stage stage = delayed();
         scene.as(stage.director(), () -> {
-            notices.put(
-                    List.of(Notices.key("director", stage.initiative())),
+            inAppNotifications.put(
+                    List.of(InAppNotifications.key("director", stage.initiative())),
                     "results.baseline-change-adopted",
                     Map.of("indicator", "Empleo"),
                     stage.initiative());
@@ -179,8 +179,8 @@ class MilestoneDatesTest {
     }
 
     private List<String> events(Stage stage) {
-        return scene.as(stage.director(), () -> notices.mine(20)).stream()
-                .map(Notices.Notice::event)
+        return scene.as(stage.director(), () -> inAppNotifications.mine(20)).stream()
+                .map(InAppNotifications.InAppNotification::event)
                 .toList();
     }
 
@@ -255,7 +255,7 @@ class MilestoneDatesTest {
     }
 
     private long delays(Stage stage) {
-        return scene.as(stage.director(), () -> notices.mine(20)).stream()
+        return scene.as(stage.director(), () -> inAppNotifications.mine(20)).stream()
                 .filter(it -> it.event().equals("initiative.delayed"))
                 .count();
     }

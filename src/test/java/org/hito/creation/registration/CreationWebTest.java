@@ -320,9 +320,9 @@ class CreationWebTest {
         return scene.as(
                 director,
                 () -> scene.inTransaction(() -> {
-                    var handed = commands.form(RegisterInitiativeCommand.class, null);
+                    var preparedForm = commands.form(RegisterInitiativeCommand.class, null);
                     return new SchemaClient("")
-                            .answer(handed.schema(), handed.initial())
+                            .answer(preparedForm.schema(), preparedForm.initial())
                             .put("name", name);
                 }));
     }

@@ -43,8 +43,8 @@ import org.hito.platform.NotFound;
 import org.hito.testing.Community;
 import org.hito.testing.CouncilCommands;
 import org.hito.testing.HitoTest;
-import org.hito.workflow.task.AwaitedAct;
-import org.hito.workflow.task.AwaitedActs;
+import org.hito.workflow.task.PendingAction;
+import org.hito.workflow.task.PendingActions;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -86,7 +86,7 @@ class SimulateDepartureTest {
     RoundViews views;
 
     @Autowired
-    List<AwaitedActs> acts;
+    List<PendingActions> acts;
 
     @Test
     void aBrokenQuorumIsForetoldAndTheVoteLapsesOnceTheSeatIsEmpty() {
@@ -172,7 +172,7 @@ class SimulateDepartureTest {
         return scene.as(council.chair(), () -> acts.stream()
                 .flatMap(it -> it.mine().stream())
                 .filter(it -> it.key().equals("council.round.without-quorum.awaited"))
-                .map(AwaitedAct::path)
+                .map(PendingAction::path)
                 .toList());
     }
 

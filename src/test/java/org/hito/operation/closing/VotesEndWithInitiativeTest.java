@@ -13,7 +13,7 @@ import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.testing.HitoTest;
-import org.hito.workflow.task.InboxTasks;
+import org.hito.workflow.task.TaskOperations;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -35,7 +35,7 @@ class VotesEndWithInitiativeTest {
     RoundList rounds;
 
     @Autowired
-    InboxTasks tasks;
+    TaskOperations tasks;
 
     @Autowired
     JdbcClient jdbc;

@@ -27,8 +27,8 @@ import org.hito.organisation.register.ActorKind;
 import org.hito.platform.StateConflict;
 import org.hito.testing.Community;
 import org.hito.testing.HitoTest;
-import org.hito.workflow.task.Awaited;
-import org.hito.workflow.task.AwaitedAct;
+import org.hito.workflow.task.PendingActionCollector;
+import org.hito.workflow.task.PendingAction;
 import org.hito.workflow.task.CompleteTask;
 import org.hito.workflow.task.HandleTask;
 import org.hito.workflow.task.TaskForms;
@@ -75,7 +75,7 @@ class FoundingTest {
     ReadFoundings read;
 
     @Autowired
-    Awaited awaited;
+    PendingActionCollector pendingActionCollector;
 
     @Autowired
     PeopleRegister people;
@@ -215,8 +215,8 @@ class FoundingTest {
         assertThat(awaited(administrator)).noneMatch(it -> it.args().containsValue(holder));
     }
 
-    private List<AwaitedAct> awaited(UUID person) {
-        return scene.as(person, awaited::mine);
+    private List<PendingAction> awaited(UUID person) {
+        return scene.as(person, pendingActionCollector::mine);
     }
 
     private Stage formalised() {
@@ -246,9 +246,9 @@ class FoundingTest {
                 .orElseThrow()
                 .id();
         scene.as(stage.director(), () -> {
-            TaskForms.Handed handed = handle.form(task);
-            change.accept(handed.data());
-            complete.execute(task, stage.client().answer(handed.schema(), handed.data()));
+            TaskForms.PreparedForm preparedForm = handle.form(task);
+            change.accept(preparedForm.data());
+            complete.execute(task, stage.client().answer(preparedForm.schema(), preparedForm.data()));
             return task;
         });
     }

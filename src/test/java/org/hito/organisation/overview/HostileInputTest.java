@@ -237,11 +237,11 @@ class HostileInputTest {
 
     private UUID project() {
         return scene.as(stage.director(), () -> {
-            TaskForms.Handed handed = commands.form(ProposeProjectStart.class, stage.initiative());
+            TaskForms.PreparedForm preparedForm = commands.form(ProposeProjectStart.class, stage.initiative());
             return commands.submit(
                             ProposeProjectStart.class,
                             stage.initiative(),
-                            new SchemaClient("").answer(handed.schema(), handed.initial()))
+                            new SchemaClient("").answer(preparedForm.schema(), preparedForm.initial()))
                     .id();
         });
     }

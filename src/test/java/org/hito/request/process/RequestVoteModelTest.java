@@ -10,14 +10,14 @@ import org.camunda.bpm.engine.runtime.ProcessInstance;
 import org.camunda.bpm.engine.test.Deployment;
 import org.camunda.community.process_test_coverage.junit5.platform7.ProcessEngineCoverageExtension;
 import org.hito.workflow.engine.ModelEngine;
-import org.hito.workflow.engine.StandIns;
-import org.hito.workflow.engine.StandInsForgotten;
+import org.hito.workflow.engine.ModelStubs;
+import org.hito.workflow.engine.StubCleanup;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 @Deployment(resources = "bpmn/request/request-vote.bpmn")
-@ExtendWith(StandInsForgotten.class)
+@ExtendWith(StubCleanup.class)
 class RequestVoteModelTest {
 
     @RegisterExtension
@@ -28,11 +28,11 @@ class RequestVoteModelTest {
         List<Object> reported = new ArrayList<>();
         ModelEngine.delegate("putRequestDelegate", it -> it.setVariable("itemId", "item-1"));
         ModelEngine.delegate("reportDecisionDelegate", it -> reported.add(it.getVariable("resolution")));
-        String standIn = StandIns.deploy("council-approval");
+        String standIn = ModelStubs.deploy("council-approval");
         try {
             ProcessInstance vote = runtimeService().startProcessInstanceByKey("request-vote");
 
-            StandIns.answer("council-approval", vote, "resolution", "REJECTED");
+            ModelStubs.answer("council-approval", vote, "resolution", "REJECTED");
 
             assertThat(reported).containsExactly("REJECTED");
         } finally {

@@ -20,7 +20,7 @@ class ReleasedTextsTest {
         if (Boolean.getBoolean("docs.write")) {
             Set<String> fingerprints = new TreeSet<>();
             for (String commit : ReleasedModelsTest.RELEASES) {
-                EnglishOfRegion.spanish(ReleasedModelsTest.filesOf(commit))
+                RegionTranslations.spanish(ReleasedModelsTest.filesOf(commit))
                         .forEach((key, text) -> fingerprints.add(ReleasedTexts.fingerprint(key, text)));
             }
             Files.write(Path.of("src/main/resources", ReleasedTexts.FILE), fingerprints);
@@ -31,7 +31,7 @@ class ReleasedTextsTest {
         for (String commit : ReleasedModelsTest.RELEASES) {
             SortedMap<String, byte[]> released = ReleasedModelsTest.filesOf(commit);
             assertThat(released).isNotEmpty();
-            assertThat(EnglishOfRegion.texts(shipped, released))
+            assertThat(RegionTranslations.texts(shipped, released))
                     .as("texts of %s that lose their English", commit)
                     .isEmpty();
         }

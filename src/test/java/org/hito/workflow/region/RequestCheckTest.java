@@ -141,7 +141,7 @@ class RequestCheckTest {
         String english = "i18n/models_en.properties";
         own.put(english, TranslationFile.format(Map.of("trip.End", "End", "trip." + review.getId(), "Review")));
 
-        Map<String, byte[]> changed = EnglishOfRegion.afterReplacing(own, replacement.files());
+        Map<String, byte[]> changed = RegionTranslations.afterReplacing(own, replacement.files());
 
         assertThat(TranslationFile.parse(changed.get(english))).containsOnlyKeys("trip.End");
     }

@@ -64,7 +64,7 @@ class ChamberStepsIT extends ReleaseTestBase {
     Assignees assignees;
 
     @Autowired
-    InboxTasks inbox;
+    TaskOperations taskList;
 
     @Autowired
     FormCommands commands;
@@ -113,7 +113,7 @@ class ChamberStepsIT extends ReleaseTestBase {
     @Test
     void aTaskFollowsItsGroupAndOtherwiseGoesToTheDirector() {
         ChangedProcess process = new ChangedProcess(PHASE).step(FIRST, REVIEW, groups(key));
-        assertThat(assignees.notices(process.bytes()))
+        assertThat(assignees.warnings(process.bytes()))
                 .extracting(ModelFault::key)
                 .containsExactly("group-unknown");
         Stage stage = start(process);
@@ -123,7 +123,7 @@ class ChamberStepsIT extends ReleaseTestBase {
         events.clear();
 
         String group = createGroup(lawyer);
-        assertThat(assignees.notices(process.bytes())).isEmpty();
+        assertThat(assignees.warnings(process.bytes())).isEmpty();
         assertThat(creation.waiting(stage)).isEmpty();
         api(lawyer, 200, post("/api" + task + "/claim"));
         api(lawyer, 204, data(put("/api" + task + "/draft"), Map.of("opinion", "Mi borrador")));
@@ -218,7 +218,7 @@ class ChamberStepsIT extends ReleaseTestBase {
         assertThat(creation.open(stage).get(0).fallbackReason()).contains("«adviser»");
         creation.work(stage);
         creation.inTransaction(() -> {
-            inbox.due("phase-mobilisation", stage.initiative().toString(), MONDAY);
+            taskList.due("phase-mobilisation", stage.initiative().toString(), MONDAY);
             return stage;
         });
         assertThat(creation.open(by(creation.chair(stage), stage)))
@@ -380,7 +380,7 @@ class ChamberStepsIT extends ReleaseTestBase {
         ObjectNode answers = creation.as(
                 stage.director(),
                 () -> creation.inTransaction(() -> {
-                    TaskForms.Handed form = commands.form("propose-project", stage.initiative(), true);
+                    TaskForms.PreparedForm form = commands.form("propose-project", stage.initiative(), true);
                     return stage.client().answer(form.schema(), form.initial());
                 }));
         api(stage.director(), 201, data(post("/api/initiatives/" + stage.initiative() + "/projects"), answers));
@@ -388,7 +388,7 @@ class ChamberStepsIT extends ReleaseTestBase {
 
     /** Runs an element's timers until none is left, and returns the days on which they fired, counted from the start. */
     private List<Long> fireTimers(Stage stage, String element) {
-        Set<String> instances = inbox.openIn(stage.initiative()).stream()
+        Set<String> instances = taskList.openIn(stage.initiative()).stream()
                 .map(TaskRow::processInstance)
                 .collect(Collectors.toSet());
         List<Long> days = new ArrayList<>();

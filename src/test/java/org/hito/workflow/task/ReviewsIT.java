@@ -36,7 +36,7 @@ class ReviewsIT extends ReleaseTestBase {
     ManagementService jobs;
 
     @Autowired
-    InboxTasks inbox;
+    TaskOperations taskList;
 
     @Autowired
     FormCommands commands;
@@ -269,7 +269,7 @@ class ReviewsIT extends ReleaseTestBase {
         ObjectNode answers = creation.as(
                 stage.director(),
                 () -> creation.inTransaction(() -> {
-                    TaskForms.Handed form = commands.form("propose-project", stage.initiative(), true);
+                    TaskForms.PreparedForm form = commands.form("propose-project", stage.initiative(), true);
                     return stage.client().answer(form.schema(), form.initial());
                 }));
         return JsonMapper.shared()
@@ -295,7 +295,7 @@ class ReviewsIT extends ReleaseTestBase {
 
     private void fire(Stage stage, String timer) {
         jobs.executeJob(jobs.createJobQuery()
-                .processInstanceId(inbox.openIn(stage.initiative()).get(0).processInstance())
+                .processInstanceId(taskList.openIn(stage.initiative()).get(0).processInstance())
                 .activityId(timer)
                 .singleResult()
                 .getId());

@@ -11,7 +11,7 @@ import org.hito.assurance.analysis.StepDurations.Line;
 import org.hito.assurance.analysis.StepDurations.Report;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
-import org.hito.workflow.engine.StepTimes.Taken;
+import org.hito.workflow.engine.StepTimes.StepDuration;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -68,15 +68,15 @@ class StepDurationApi {
     }
 
     private StepJson json(Line line) {
-        Taken taken = line.taken();
+        StepDuration stepDuration = line.taken();
         return new StepJson(
-                taken.element(),
+                stepDuration.element(),
                 line.name(),
-                taken.left(),
-                seconds(taken.median()),
-                seconds(taken.longest()),
-                taken.waiting(),
-                taken.since() == null ? null : calendar.at(taken.since()));
+                stepDuration.left(),
+                seconds(stepDuration.median()),
+                seconds(stepDuration.longest()),
+                stepDuration.waiting(),
+                stepDuration.since() == null ? null : calendar.at(stepDuration.since()));
     }
 
     private static @Nullable Long seconds(@Nullable Duration took) {

@@ -15,7 +15,7 @@ import org.hito.initiative.InitiativeFrames;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
 import org.hito.platform.web.ExpensiveExport;
-import org.hito.workflow.engine.StepTimes.Taken;
+import org.hito.workflow.engine.StepTimes.StepDuration;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -116,14 +116,14 @@ class StepDurationPages {
     }
 
     private List<@Nullable Object> cells(Line line, @Nullable String warning) {
-        Taken taken = line.taken();
+        StepDuration stepDuration = line.taken();
         return Arrays.<@Nullable Object>asList(
                 line.name(),
-                taken.left(),
-                days(taken.median()),
-                days(taken.longest()),
-                taken.waiting(),
-                taken.since() == null ? null : calendar.dayOf(taken.since()),
+                stepDuration.left(),
+                days(stepDuration.median()),
+                days(stepDuration.longest()),
+                stepDuration.waiting(),
+                stepDuration.since() == null ? null : calendar.dayOf(stepDuration.since()),
                 warning);
     }
 
@@ -133,10 +133,10 @@ class StepDurationPages {
     }
 
     private DiagramNote note(Line line, Report report, String cases) {
-        Taken taken = line.taken();
-        String marker = taken.waiting() > 0 ? "is-awaited" : line.equals(report.longest()) ? "is-longest" : "is-passed";
+        StepDuration stepDuration = line.taken();
+        String marker = stepDuration.waiting() > 0 ? "is-awaited" : line.equals(report.longest()) ? "is-longest" : "is-passed";
         return new DiagramNote(
-                taken.element(), took.diagramLabel(taken.median(), taken.waiting()), marker, cases + taken.element());
+                stepDuration.element(), took.diagramLabel(stepDuration.median(), stepDuration.waiting()), marker, cases + stepDuration.element());
     }
 
     private static Query query(@Nullable String id, @Nullable String model) {

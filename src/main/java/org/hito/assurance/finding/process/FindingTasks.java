@@ -49,6 +49,6 @@ class FindingTasks implements TaskScopes {
 
     @Bean
     static TaskSubjects findingsOfTasks(Findings findings) {
-        return TaskSubjects.together(PROCESS, findings::titles);
+        return TaskSubjects.batched(PROCESS, findings::titles);
     }
 }

@@ -39,6 +39,6 @@ class ActionItemTasks implements TaskScopes {
 
     @Bean
     static TaskSubjects agreedOfTasks(ReportActionItem agreed) {
-        return TaskSubjects.together(PROCESS, agreed::texts);
+        return TaskSubjects.batched(PROCESS, agreed::texts);
     }
 }

@@ -120,6 +120,6 @@ class BallotForms {
     }
 
     private void refuse(BallotForm ballotForm, List<FieldError> errors) {
-        submission.refuse(ballotForm.schema(), errors);
+        submission.rejectIfInvalid(ballotForm.schema(), errors);
     }
 }

@@ -298,8 +298,8 @@ public class ConveneSessionCommand
     }
 
     /** Clients may send reasons for short notice even if the notice is long enough. These are ignored. */
-    private static void dropUnneededUrgency(TaskForms.Handed handed, ObjectNode sent) {
-        if (handed.schema().field("urgency").filter(it -> it.isHiddenBy(sent)).isPresent()) {
+    private static void dropUnneededUrgency(TaskForms.PreparedForm preparedForm, ObjectNode sent) {
+        if (preparedForm.schema().field("urgency").filter(it -> it.isHiddenBy(sent)).isPresent()) {
             sent.remove("urgency");
         }
     }

@@ -104,7 +104,7 @@ public class RecordAttendance implements InputCommand<SessionContext, FormDataRe
         ObjectNode accepted =
                 submission.accept(form.schema(), sent, form.data(), null).data();
         RecordAttendanceForm answers = json.treeToValue(accepted, RecordAttendanceForm.class);
-        submission.refuse(form.schema(), handler.check(session, answers));
+        submission.rejectIfInvalid(form.schema(), handler.check(session, answers));
         check.validate();
         attendance.record(session, handler.modes(session, answers));
         return None.NONE;

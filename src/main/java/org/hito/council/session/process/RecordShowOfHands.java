@@ -239,11 +239,11 @@ public class RecordShowOfHands implements InputCommand<PointContext, FormDataReq
         ShowOfHandsForm form = json.treeToValue(accepted, ShowOfHandsForm.class);
         Choice choice = choice(point);
         boolean choosing = choice != null;
-        submission.refuse(handsForm.schema(), marks(form, choice));
+        submission.rejectIfInvalid(handsForm.schema(), marks(form, choice));
         Set<UUID> free = free(session, point).stream().map(SessionSeat::seat).collect(Collectors.toSet());
-        submission.refuse(handsForm.schema(), staleRows(handsForm, form, free));
+        submission.rejectIfInvalid(handsForm.schema(), staleRows(handsForm, form, free));
         Map<UUID, String> shown = shown(handsForm, form, free);
-        submission.refuse(handsForm.schema(), check(form, shown.values(), choosing));
+        submission.rejectIfInvalid(handsForm.schema(), check(form, shown.values(), choosing));
         hands.record(
                 session,
                 point,

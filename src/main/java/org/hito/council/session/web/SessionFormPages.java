@@ -13,8 +13,8 @@ import org.hito.platform.Ids;
 import org.hito.platform.past.TodayOnly;
 import org.hito.workflow.task.FormCommands;
 import org.hito.workflow.task.StartFormPage;
-import org.hito.workflow.task.StartFormPage.Around;
-import org.hito.workflow.task.TaskForms.Handed;
+import org.hito.workflow.task.StartFormPage.PageLayout;
+import org.hito.workflow.task.TaskForms.PreparedForm;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -85,8 +85,8 @@ class SessionFormPages {
     }
 
     /** The page offers only the oldest waiting items, and no voting options for an advisory council. */
-    private Handed form(UUID body, @Nullable UUID agenda) {
-        Handed form = matters.onPage(forms.form(ConveneSessionCommand.class, agenda == null ? body : agenda), "items");
+    private PreparedForm form(UUID body, @Nullable UUID agenda) {
+        PreparedForm form = matters.onPage(forms.form(ConveneSessionCommand.class, agenda == null ? body : agenda), "items");
         if (!bodies.get(body).advisory()) {
             return form;
         }
@@ -97,7 +97,7 @@ class SessionFormPages {
     }
 
     /** @param chosen the saved agenda that prefills the form, or null for the default one */
-    private Around around(UUID body, @Nullable UUID chosen, Model model) {
+    private PageLayout around(UUID body, @Nullable UUID chosen, Model model) {
         String name = bodies.get(body).name();
         String path = "/bodies/" + body;
         List<AgendaView> others = agendas.agendas(body.toString());
@@ -107,14 +107,14 @@ class SessionFormPages {
             model.addAttribute("chosen", chosen);
             model.addAttribute("agendas", others);
         }
-        return new Around(
+        return new PageLayout(
                         "council.session.convene",
                         "council.session.convene.lead",
                         "council.session.convene.do",
                         name,
                         path + "/sessions/new" + (chosen == null ? "" : "/" + chosen),
                         true,
-                        new Around.Crumb(path, name),
+                        new PageLayout.Crumb(path, name),
                         null)
                 .warning(data -> warnings.of(
                         body, data.path("date").asString(""), data.path("time").asString("")));

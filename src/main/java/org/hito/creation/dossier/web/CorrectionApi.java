@@ -41,8 +41,8 @@ class CorrectionApi {
     @GetMapping
     @Operation(summary = "Get the form for correcting a section of a dossier")
     CorrectionForm form(@PathVariable String id, @PathVariable String form) {
-        TaskForms.Handed handed = dossierCorrections.form(Ids.ofInitiative(id), form);
-        return new CorrectionForm(handed.schema().json(), handed.readable());
+        TaskForms.PreparedForm preparedForm = dossierCorrections.form(Ids.ofInitiative(id), form);
+        return new CorrectionForm(preparedForm.schema().json(), preparedForm.readable());
     }
 
     @PostMapping

@@ -6,7 +6,7 @@ import org.hito.creation.dossier.DossierCorrections;
 import org.hito.platform.Ids;
 import org.hito.platform.past.TodayOnly;
 import org.hito.workflow.task.StartFormPage;
-import org.hito.workflow.task.StartFormPage.Around;
+import org.hito.workflow.task.StartFormPage.PageLayout;
 import org.hito.workflow.task.TaskForms;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -41,9 +41,9 @@ class CorrectionPages {
     @TodayOnly
     String form(@PathVariable String id, @PathVariable String form, Model model) {
         UUID initiative = Ids.ofInitiative(id);
-        TaskForms.Handed handed = dossierCorrections.form(initiative, form);
-        StartFormPage.editing(handed, model);
-        return page.blank(around(initiative, handed), handed, model);
+        TaskForms.PreparedForm preparedForm = dossierCorrections.form(initiative, form);
+        StartFormPage.editing(preparedForm, model);
+        return page.blank(around(initiative, preparedForm), preparedForm, model);
     }
 
     @PostMapping
@@ -55,13 +55,13 @@ class CorrectionPages {
             Model model,
             RedirectAttributes flash) {
         UUID initiative = Ids.ofInitiative(id);
-        TaskForms.Handed handed = dossierCorrections.form(initiative, form);
-        StartFormPage.editing(handed, model);
-        return page.sent(around(initiative, handed), handed, request, model, data -> {
+        TaskForms.PreparedForm preparedForm = dossierCorrections.form(initiative, form);
+        StartFormPage.editing(preparedForm, model);
+        return page.sent(around(initiative, preparedForm), preparedForm, request, model, data -> {
             dossierCorrections.execute(initiative, form, data);
             flash.addFlashAttribute("notice", "creation.correction.done");
             flash.addFlashAttribute("noticeTone", "good");
-            return "redirect:" + dossier(initiative) + "#" + handed.schema().id();
+            return "redirect:" + dossier(initiative) + "#" + preparedForm.schema().id();
         });
     }
 
@@ -74,8 +74,8 @@ class CorrectionPages {
             @RequestParam MultiValueMap<String, String> params,
             Model model) {
         UUID initiative = Ids.ofInitiative(id);
-        TaskForms.Handed handed = dossierCorrections.form(initiative, form);
-        return page.fields(around(initiative, handed), handed, params, model);
+        TaskForms.PreparedForm preparedForm = dossierCorrections.form(initiative, form);
+        return page.fields(around(initiative, preparedForm), preparedForm, params, model);
     }
 
     /** Saves the page's automatic draft. */
@@ -87,21 +87,21 @@ class CorrectionPages {
         return ResponseEntity.noContent().build();
     }
 
-    private Around around(UUID initiative, TaskForms.Handed handed) {
-        String path = dossier(initiative) + "/" + handed.schema().id() + "/correction";
-        return new Around(
+    private PageLayout around(UUID initiative, TaskForms.PreparedForm preparedForm) {
+        String path = dossier(initiative) + "/" + preparedForm.schema().id() + "/correction";
+        return new PageLayout(
                         "creation.correction.title",
                         "creation.correction.lead",
                         "creation.correction.do",
-                        handed.schema().title(),
+                        preparedForm.schema().title(),
                         path,
                         true,
-                        new Around.Crumb(
+                        new PageLayout.Crumb(
                                 dossier(initiative),
                                 messages.getMessage("creation.dossier.title", null, LocaleContextHolder.getLocale())),
                         initiative)
                 .warning(data ->
-                        dossierCorrections.warnings(initiative, handed.schema().id(), data))
+                        dossierCorrections.warnings(initiative, preparedForm.schema().id(), data))
                 .keepingDraftsAt(path + "/draft");
     }
 

@@ -28,7 +28,7 @@ import org.hito.platform.Ids;
 import org.hito.platform.past.TodayOnly;
 import org.hito.workflow.task.FormCommands;
 import org.hito.workflow.task.TaskBrowserForm;
-import org.hito.workflow.task.TaskForms.Handed;
+import org.hito.workflow.task.TaskForms.PreparedForm;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.http.HttpStatus;
@@ -107,8 +107,8 @@ class OwnFirmPages {
     @GetMapping("/initiatives/{id}/needs")
     String need(@PathVariable String id, Model model) {
         Initiative initiative = firm.initiative(Ids.ofInitiative(id));
-        Handed handed = firm.needForm();
-        return showNeedForm(initiative, handed, handed.data(), List.of(), model);
+        PreparedForm preparedForm = firm.needForm();
+        return showNeedForm(initiative, preparedForm, preparedForm.data(), List.of(), model);
     }
 
     @PostMapping("/initiatives/{id}/needs")
@@ -119,27 +119,27 @@ class OwnFirmPages {
             Model model,
             RedirectAttributes flash) {
         Initiative initiative = firm.initiative(Ids.ofInitiative(id));
-        Handed handed = firm.needForm();
+        PreparedForm preparedForm = firm.needForm();
         MultiValueMap<String, String> typed = browser.typed(params);
         try {
             return submit(
-                    handed,
+                    preparedForm,
                     typed,
                     data -> commands.submit(StateOwnNeed.class, initiative.id(), data),
                     "business.own.need.said",
                     flash);
         } catch (FormInvalid invalid) {
             response.setStatus(HttpStatus.UNPROCESSABLE_CONTENT.value());
-            return showNeedForm(initiative, handed, typedData(handed, typed), invalid.fieldErrors(), model);
+            return showNeedForm(initiative, preparedForm, typedData(preparedForm, typed), invalid.fieldErrors(), model);
         }
     }
 
     private String showNeedForm(
-            Initiative initiative, Handed handed, ObjectNode data, List<FieldError> errors, Model model) {
+            Initiative initiative, PreparedForm preparedForm, ObjectNode data, List<FieldError> errors, Model model) {
         model.addAttribute("about", "NEEDS");
         model.addAttribute("told", List.of());
         model.addAttribute("path", "/firm/initiatives/" + initiative.id() + "/needs");
-        return form(initiative.name(), handed, data, errors, model);
+        return form(initiative.name(), preparedForm, data, errors, model);
     }
 
     @TodayOnly
@@ -149,8 +149,8 @@ class OwnFirmPages {
         if (openedQuestion.answered() || openedQuestion.over()) {
             return HOME;
         }
-        Handed handed = firm.form(openedQuestion);
-        return showQuestionForm(openedQuestion, handed, handed.data(), List.of(), model);
+        PreparedForm preparedForm = firm.form(openedQuestion);
+        return showQuestionForm(openedQuestion, preparedForm, preparedForm.data(), List.of(), model);
     }
 
     @PostMapping("/questions/{id}")
@@ -161,49 +161,49 @@ class OwnFirmPages {
             Model model,
             RedirectAttributes flash) {
         OpenedQuestion openedQuestion = firm.question(of(id));
-        Handed handed = firm.form(openedQuestion);
+        PreparedForm preparedForm = firm.form(openedQuestion);
         MultiValueMap<String, String> typed = browser.typed(params);
         try {
             return submit(
-                    handed,
+                    preparedForm,
                     typed,
                     data -> runner.run(AnswerOwnQuestion.class, Target.of(of(id)), new FormDataRequest(data, null)),
                     "business.own.answered",
                     flash);
         } catch (FormInvalid invalid) {
             response.setStatus(HttpStatus.UNPROCESSABLE_CONTENT.value());
-            return showQuestionForm(openedQuestion, handed, typedData(handed, typed), invalid.fieldErrors(), model);
+            return showQuestionForm(openedQuestion, preparedForm, typedData(preparedForm, typed), invalid.fieldErrors(), model);
         }
     }
 
-    private String showQuestionForm(OpenedQuestion openedQuestion, Handed handed, ObjectNode data, List<FieldError> errors, Model model) {
+    private String showQuestionForm(OpenedQuestion openedQuestion, PreparedForm preparedForm, ObjectNode data, List<FieldError> errors, Model model) {
         FirmQuestion question = openedQuestion.question();
         model.addAttribute("about", question.about().name());
         model.addAttribute("told", openedQuestion.told());
         model.addAttribute("path", "/firm/questions/" + question.id());
-        return form(initiatives.get(question.initiative()).name(), handed, data, errors, model);
+        return form(initiatives.get(question.initiative()).name(), preparedForm, data, errors, model);
     }
 
     private String submit(
-            Handed handed,
+            PreparedForm preparedForm,
             MultiValueMap<String, String> typed,
             Consumer<ObjectNode> act,
             String notice,
             RedirectAttributes flash) {
-        act.accept(browser.decode(handed.schema(), typed, handed.initial()));
+        act.accept(browser.decode(preparedForm.schema(), typed, preparedForm.initial()));
         flash.addFlashAttribute("notice", notice);
         return HOME;
     }
 
     /** Returns the typed values, to show the form again. */
-    private static ObjectNode typedData(Handed handed, MultiValueMap<String, String> typed) {
-        return HtmlFormDecoder.edit(handed.schema(), typed, handed.initial());
+    private static ObjectNode typedData(PreparedForm preparedForm, MultiValueMap<String, String> typed) {
+        return HtmlFormDecoder.edit(preparedForm.schema(), typed, preparedForm.initial());
     }
 
-    private String form(String initiative, Handed handed, ObjectNode data, List<FieldError> errors, Model model) {
+    private String form(String initiative, PreparedForm preparedForm, ObjectNode data, List<FieldError> errors, Model model) {
         model.addAttribute("organisation", firm.get());
         model.addAttribute("initiative", initiative);
-        model.addAttribute("form", browser.view(handed, data, errors, null, LocaleContextHolder.getLocale()));
+        model.addAttribute("form", browser.view(preparedForm, data, errors, null, LocaleContextHolder.getLocale()));
         return FORM;
     }
 

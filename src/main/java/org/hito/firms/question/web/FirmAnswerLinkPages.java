@@ -10,7 +10,7 @@ import org.hito.form.HtmlFormDecoder;
 import org.hito.form.FormInvalid;
 import org.hito.initiative.Initiatives;
 import org.hito.workflow.task.TaskBrowserForm;
-import org.hito.workflow.task.TaskForms.Handed;
+import org.hito.workflow.task.TaskForms.PreparedForm;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;
@@ -51,9 +51,9 @@ class FirmAnswerLinkPages {
             HttpServletResponse response,
             Model model) {
         OpenedQuestion openedQuestion = links.open(secret);
-        Handed handed = links.form(openedQuestion);
+        PreparedForm preparedForm = links.form(openedQuestion);
         model.addAttribute("thanked", told || openedQuestion.answered());
-        return show(secret, openedQuestion, handed, handed.data(), List.of(), response, model);
+        return show(secret, openedQuestion, preparedForm, preparedForm.data(), List.of(), response, model);
     }
 
     @NotACommand(value = NotACommand.Reason.SECRET_LINK, api = "POST /api/needs/{id}/outcome")
@@ -68,15 +68,15 @@ class FirmAnswerLinkPages {
             // a user who still had the page open is shown why the question is closed
             return "redirect:/firms/{secret}";
         }
-        Handed handed = links.form(openedQuestion);
+        PreparedForm preparedForm = links.form(openedQuestion);
         MultiValueMap<String, String> typed = browser.typed(params);
         try {
-            links.submitReply(secret, browser.decode(handed.schema(), typed, handed.initial()));
+            links.submitReply(secret, browser.decode(preparedForm.schema(), typed, preparedForm.initial()));
         } catch (FormInvalid invalid) {
             response.setStatus(HttpStatus.UNPROCESSABLE_CONTENT.value());
             model.addAttribute("thanked", false);
-            ObjectNode data = HtmlFormDecoder.edit(handed.schema(), typed, handed.initial());
-            return show(secret, openedQuestion, handed, data, invalid.fieldErrors(), response, model);
+            ObjectNode data = HtmlFormDecoder.edit(preparedForm.schema(), typed, preparedForm.initial());
+            return show(secret, openedQuestion, preparedForm, data, invalid.fieldErrors(), response, model);
         }
         addPrivacyHeaders(response);
         // redirect, so that a reload does not submit again
@@ -95,7 +95,7 @@ class FirmAnswerLinkPages {
     private String show(
             String secret,
             OpenedQuestion openedQuestion,
-            Handed handed,
+            PreparedForm preparedForm,
             ObjectNode data,
             List<FieldError> errors,
             HttpServletResponse response,
@@ -107,7 +107,7 @@ class FirmAnswerLinkPages {
         model.addAttribute("writtenTo", links.contactStillConsents(openedQuestion.question()));
         model.addAttribute(
                 "initiative", initiatives.get(openedQuestion.question().initiative()).name());
-        model.addAttribute("form", browser.view(handed, data, errors, null, LocaleContextHolder.getLocale()));
+        model.addAttribute("form", browser.view(preparedForm, data, errors, null, LocaleContextHolder.getLocale()));
         return PAGE;
     }
 

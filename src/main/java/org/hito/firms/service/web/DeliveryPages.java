@@ -13,8 +13,8 @@ import org.hito.platform.PageOf;
 import org.hito.platform.past.TodayOnly;
 import org.hito.workflow.task.FormCommands;
 import org.hito.workflow.task.StartFormPage;
-import org.hito.workflow.task.StartFormPage.Around;
-import org.hito.workflow.task.TaskForms.Handed;
+import org.hito.workflow.task.StartFormPage.PageLayout;
+import org.hito.workflow.task.TaskForms.PreparedForm;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -70,9 +70,9 @@ class DeliveryPages {
             @RequestParam(required = false) @Nullable String after,
             Model model) {
         ClusterService service = find(id);
-        Handed handed = deliver.forFirm(commands.form(DeliverService.class, service.id()), firm);
-        if (handed.data().path("firm").asString("").equals(firm)) {
-            return page.blank(around(service), handed, model);
+        PreparedForm preparedForm = deliver.forFirm(commands.form(DeliverService.class, service.id()), firm);
+        if (preparedForm.data().path("firm").asString("").equals(firm)) {
+            return page.blank(around(service), preparedForm, model);
         }
         model.addAttribute("service", service);
         model.addAttribute("q", q);
@@ -89,9 +89,9 @@ class DeliveryPages {
     @PostMapping("/deliver")
     String deliver(@PathVariable String id, NativeWebRequest request, Model model, RedirectAttributes flash) {
         ClusterService service = find(id);
-        Handed handed =
+        PreparedForm preparedForm =
                 deliver.forFirm(commands.form(DeliverService.class, service.id()), request.getParameter("firm"));
-        String view = page.sent(around(service), handed, request, model, data -> {
+        String view = page.sent(around(service), preparedForm, request, model, data -> {
             commands.submit(DeliverService.class, service.id(), data);
             flash.addFlashAttribute("notice", "delivery.delivered");
             return "redirect:/services/" + service.id();
@@ -104,16 +104,16 @@ class DeliveryPages {
         return view;
     }
 
-    private static Around around(ClusterService service) {
+    private static PageLayout around(ClusterService service) {
         String path = "/services/" + service.id();
-        return new Around(
+        return new PageLayout(
                 "delivery.deliver",
                 "delivery.deliver.lead",
                 "delivery.deliver.do",
                 service.name(),
                 path + "/deliver",
                 false,
-                new Around.Crumb(path + "/deliver", service.name()),
+                new PageLayout.Crumb(path + "/deliver", service.name()),
                 service.initiative());
     }
 

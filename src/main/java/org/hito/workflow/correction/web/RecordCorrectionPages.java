@@ -13,7 +13,7 @@ import org.hito.platform.past.TodayOnly;
 import org.hito.workflow.correction.CorrectRecord;
 import org.hito.workflow.correction.CorrectRecord.CorrectionForm;
 import org.hito.workflow.task.StartFormPage;
-import org.hito.workflow.task.StartFormPage.Around;
+import org.hito.workflow.task.StartFormPage.PageLayout;
 import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -76,16 +76,16 @@ class RecordCorrectionPages {
         return ResponseEntity.noContent().build();
     }
 
-    private static Around around(AnyRecord record, CorrectionForm shown) {
+    private static PageLayout around(AnyRecord record, CorrectionForm shown) {
         String path = "/records/%s/%s/correct".formatted(record.type(), record.id());
-        return new Around(
+        return new PageLayout(
                         "correct.title",
                         null,
                         "correct.do",
                         record.title(),
                         path,
                         false,
-                        new Around.Crumb(record.page(), record.title()),
+                        new PageLayout.Crumb(record.page(), record.title()),
                         shown.initiative())
                 .keepingDraftsAt(path + "/draft");
     }

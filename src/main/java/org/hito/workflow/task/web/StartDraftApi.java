@@ -56,8 +56,8 @@ class StartDraftApi {
             @RequestParam(required = false) @Nullable UUID body,
             @RequestParam(required = false) @Nullable UUID about,
             @RequestBody FormDataRequest sent) {
-        TaskForms.Handed handed = handed(formId, initiative, body, about);
-        drafts.keepChecked(handed, submission.data(sent, formId));
+        TaskForms.PreparedForm preparedForm = handed(formId, initiative, body, about);
+        drafts.saveChecked(preparedForm, submission.data(sent, formId));
     }
 
     @DeleteMapping
@@ -72,8 +72,8 @@ class StartDraftApi {
     }
 
     /** Loads the form from the same parameters as the endpoint that returns it. */
-    private TaskForms.Handed handed(
+    private TaskForms.PreparedForm handed(
             String formId, @Nullable UUID initiative, @Nullable UUID body, @Nullable UUID about) {
-        return drafts.handed(formId, initiative != null ? initiative : body != null ? body : about);
+        return drafts.form(formId, initiative != null ? initiative : body != null ? body : about);
     }
 }

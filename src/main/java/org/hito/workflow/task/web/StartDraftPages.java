@@ -34,12 +34,12 @@ class StartDraftPages {
             @RequestParam(required = false) @Nullable String initiative,
             @RequestParam MultiValueMap<String, String> params) {
         Topic about = Topic.of(Objects.requireNonNullElse(topic == null ? initiative : topic, ""));
-        TaskForms.Handed handed = drafts.handed(formId, about.about()).on(about);
+        TaskForms.PreparedForm preparedForm = drafts.form(formId, about.about()).on(about);
         MultiValueMap<String, String> typed = TypedForm.plain(params);
         if (topic == null) {
             typed.remove("initiative");
         }
-        drafts.keep(handed, HtmlFormDecoder.decode(handed.schema(), typed, handed.initial()));
+        drafts.save(preparedForm, HtmlFormDecoder.decode(preparedForm.schema(), typed, preparedForm.initial()));
         return ResponseEntity.noContent().build();
     }
 }

@@ -40,8 +40,8 @@ class TaskApi {
 
     /** A form's schema and initial data. */
     record FormView(@Schema(implementation = FormDefinition.class) ObjectNode schema, ObjectNode data) {
-        static FormView of(TaskForms.Handed handed) {
-            return new FormView(handed.schema().json(), handed.readable());
+        static FormView of(TaskForms.PreparedForm preparedForm) {
+            return new FormView(preparedForm.schema().json(), preparedForm.readable());
         }
     }
 
@@ -125,7 +125,7 @@ class TaskApi {
     @PostMapping("/api/tasks/{id}/unclaim")
     @Operation(summary = "Release a claimed task")
     TaskView giveBack(@PathVariable String id) {
-        handle.giveBack(id);
+        handle.release(id);
         return tasks.view(id);
     }
 
@@ -166,7 +166,7 @@ class TaskApi {
     /** Returns the data, or null. Access to the task is checked first, so that a user without it learns of no other error. */
     private @Nullable ObjectNode data(String id, FormDataRequest sent) {
         if (!sent.unknown().isEmpty()) {
-            submission.nothingBeside(sent, tasks.view(id).form());
+            submission.rejectUnknownProperties(sent, tasks.view(id).form());
         }
         return sent.data();
     }

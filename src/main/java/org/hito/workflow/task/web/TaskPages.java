@@ -21,10 +21,10 @@ import org.hito.workflow.task.HandleTask;
 import org.hito.workflow.task.MyTasks;
 import org.hito.workflow.task.TaskBrowserForm;
 import org.hito.workflow.task.TaskConfirmations;
-import org.hito.workflow.task.TaskForms.Handed;
+import org.hito.workflow.task.TaskForms.PreparedForm;
 import org.hito.workflow.task.TaskPage;
 import org.hito.workflow.task.TypedForm;
-import org.hito.workflow.task.WhatFollows;
+import org.hito.workflow.task.NextStepFinder;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
@@ -47,7 +47,7 @@ class TaskPages {
     private final TaskPage taskPage;
     private final HandleTask handle;
     private final CompleteTask complete;
-    private final WhatFollows follows;
+    private final NextStepFinder follows;
     private final TaskBrowserForm browser;
     private final TaskConfirmations confirmations;
     private final TransactionTemplate transaction;
@@ -56,7 +56,7 @@ class TaskPages {
             TaskPage taskPage,
             HandleTask handle,
             CompleteTask complete,
-            WhatFollows follows,
+            NextStepFinder follows,
             TaskBrowserForm browser,
             TaskConfirmations confirmations,
             TransactionTemplate transaction) {
@@ -71,15 +71,15 @@ class TaskPages {
 
     @GetMapping("/tasks/{id}")
     String task(@PathVariable String id, Model model, Locale locale) {
-        TaskPage.Shown shown = taskPage.show(id);
-        if (shown.elsewhere() != null && shown.state().workable()) {
-            return "redirect:" + shown.elsewhere();
+        TaskPage.TaskDetails taskDetails = taskPage.show(id);
+        if (taskDetails.elsewhere() != null && taskDetails.state().workable()) {
+            return "redirect:" + taskDetails.elsewhere();
         }
-        model.addAttribute("shown", shown);
-        if (shown.state().workable()) {
-            Handed handed = handle.form(id);
-            ObjectNode data = FormDataValidator.overlay(handed.schema(), handed.data(), handed.initial());
-            show(model, shown, handed, data, List.of(), locale);
+        model.addAttribute("shown", taskDetails);
+        if (taskDetails.state().workable()) {
+            PreparedForm preparedForm = handle.form(id);
+            ObjectNode data = FormDataValidator.overlay(preparedForm.schema(), preparedForm.data(), preparedForm.initial());
+            show(model, taskDetails, preparedForm, data, List.of(), locale);
         }
         return "workflow/task";
     }
@@ -104,31 +104,31 @@ class TaskPages {
             Model model,
             RedirectAttributes flash,
             Locale locale) {
-        TaskPage.Shown shown = taskPage.show(id);
-        Handed handed = handle.form(id);
-        UUID initiative = initiative(shown);
+        TaskPage.TaskDetails taskDetails = taskPage.show(id);
+        PreparedForm preparedForm = handle.form(id);
+        UUID initiative = initiative(taskDetails);
         MultiValueMap<String, String> typed = TypedForm.plain(params);
         try {
-            typed = browser.withUploads(handed, params, files, initiative);
+            typed = browser.withUploads(preparedForm, params, files, initiative);
             if (HtmlFormDecoder.isEdit(typed)) {
-                return edited(model, shown, handed, typed, List.of(), locale);
+                return edited(model, taskDetails, preparedForm, typed, List.of(), locale);
             }
-            ObjectNode data = keep(id, handed, typed);
+            ObjectNode data = saveDraft(id, preparedForm, typed);
             if ("draft".equals(typed.getFirst(HtmlFormDecoder.ACTION))) {
                 flash.addFlashAttribute("notice", "inbox.draft.saved");
                 return "redirect:/tasks/" + id;
             }
-            Optional<Confirmation> question = confirmations.pending(id, subject(shown), handed, typed);
+            Optional<Confirmation> question = confirmations.pending(id, subject(taskDetails), preparedForm, typed);
             if (question.isPresent()) {
                 return question.get().show(model);
             }
             if (!completeIfConfirmed(id, data, typed)) {
                 model.addAttribute("doubts", UnconfirmedWarnings.texts());
-                return edited(model, shown, handed, typed, List.of(), locale);
+                return edited(model, taskDetails, preparedForm, typed, List.of(), locale);
             }
         } catch (FormInvalid invalid) {
             response.setStatus(HttpStatus.UNPROCESSABLE_CONTENT.value());
-            return edited(model, taskPage.show(id), handed, typed, invalid.fieldErrors(), locale);
+            return edited(model, taskPage.show(id), preparedForm, typed, invalid.fieldErrors(), locale);
         } catch (ProblemException refused) {
             if (!(refused instanceof ModelFailure)
                     && refused.status() != HttpStatus.UNSUPPORTED_MEDIA_TYPE
@@ -137,8 +137,8 @@ class TaskPages {
             }
             response.setStatus(refused.status().value());
             model.addAttribute("refused", refused);
-            keep(id, handed, typed);
-            return edited(model, taskPage.show(id), handed, typed, List.of(), locale);
+            saveDraft(id, preparedForm, typed);
+            return edited(model, taskPage.show(id), preparedForm, typed, List.of(), locale);
         }
         return next(id, flash);
     }
@@ -156,21 +156,21 @@ class TaskPages {
     }
 
     /** Stores the input as a draft until it is accepted, so that a user who leaves the page after a rejection loses nothing. */
-    private ObjectNode keep(String id, Handed handed, MultiValueMap<String, String> typed) {
-        ObjectNode data = browser.decode(handed.schema(), typed, handed.initial());
-        Idempotency.prepare(() -> handle.typed(id, data));
+    private ObjectNode saveDraft(String id, PreparedForm preparedForm, MultiValueMap<String, String> typed) {
+        ObjectNode data = browser.decode(preparedForm.schema(), typed, preparedForm.initial());
+        Idempotency.prepare(() -> handle.saveTypedDraft(id, data));
         return data;
     }
 
     private String edited(
             Model model,
-            TaskPage.Shown shown,
-            Handed handed,
+            TaskPage.TaskDetails taskDetails,
+            PreparedForm preparedForm,
             MultiValueMap<String, String> typed,
             List<FieldError> errors,
             Locale locale) {
-        ObjectNode data = HtmlFormDecoder.edit(handed.schema(), typed, handed.initial());
-        show(model, shown, handed, FormDataValidator.overlay(handed.schema(), data, handed.initial()), errors, locale);
+        ObjectNode data = HtmlFormDecoder.edit(preparedForm.schema(), typed, preparedForm.initial());
+        show(model, taskDetails, preparedForm, FormDataValidator.overlay(preparedForm.schema(), data, preparedForm.initial()), errors, locale);
         return "workflow/task";
     }
 
@@ -178,7 +178,7 @@ class TaskPages {
     @PostMapping("/tasks/{id}/draft")
     @NotACommand(NotACommand.Reason.FORM_SUPPORT)
     ResponseEntity<Void> draft(@PathVariable String id, @RequestParam MultiValueMap<String, String> params) {
-        keep(id, handle.form(id), TypedForm.plain(params));
+        saveDraft(id, handle.form(id), TypedForm.plain(params));
         return ResponseEntity.noContent().build();
     }
 
@@ -187,9 +187,9 @@ class TaskPages {
     @NotACommand(NotACommand.Reason.FORM_SUPPORT)
     String fields(
             @PathVariable String id, @RequestParam MultiValueMap<String, String> params, Model model, Locale locale) {
-        TaskPage.Shown shown = taskPage.show(id);
-        Handed handed = handle.form(id);
-        edited(model, shown, handed, TypedForm.plain(params), List.of(), locale);
+        TaskPage.TaskDetails taskDetails = taskPage.show(id);
+        PreparedForm preparedForm = handle.form(id);
+        edited(model, taskDetails, preparedForm, TypedForm.plain(params), List.of(), locale);
         return "form/fields :: fields(form=${form})";
     }
 
@@ -203,7 +203,7 @@ class TaskPages {
     @PostMapping("/tasks/{id}/give-back")
     @NotACommand(value = NotACommand.Reason.TASK, api = "POST /api/tasks/{id}/unclaim")
     String giveBack(@PathVariable String id, RedirectAttributes flash) {
-        handle.giveBack(id);
+        handle.release(id);
         flash.addFlashAttribute("notice", "inbox.given-back");
         return "redirect:/inbox";
     }
@@ -213,27 +213,27 @@ class TaskPages {
      * now.
      */
     private String next(String done, RedirectAttributes flash) {
-        WhatFollows.Following following = follows.after(done);
-        flash.addFlashAttribute("notice", following.said());
+        NextStepFinder.NextStep nextStep = follows.after(done);
+        flash.addFlashAttribute("notice", nextStep.said());
         flash.addFlashAttribute("noticeTone", "good");
-        return following.task() == null ? "redirect:/inbox" : "redirect:/tasks/" + following.task();
+        return nextStep.task() == null ? "redirect:/inbox" : "redirect:/tasks/" + nextStep.task();
     }
 
     private void show(
-            Model model, TaskPage.Shown shown, Handed handed, ObjectNode data, List<FieldError> errors, Locale locale) {
-        model.addAttribute("shown", shown);
-        model.addAttribute("form", browser.view(handed, data, errors, initiative(shown), locale));
+            Model model, TaskPage.TaskDetails taskDetails, PreparedForm preparedForm, ObjectNode data, List<FieldError> errors, Locale locale) {
+        model.addAttribute("shown", taskDetails);
+        model.addAttribute("form", browser.view(preparedForm, data, errors, initiative(taskDetails), locale));
     }
 
-    private static @Nullable UUID initiative(TaskPage.Shown shown) {
-        MyTasks.Named named = shown.task().initiative();
+    private static @Nullable UUID initiative(TaskPage.TaskDetails taskDetails) {
+        MyTasks.Named named = taskDetails.task().initiative();
         return named == null ? null : named.id();
     }
 
-    private static @Nullable String subject(TaskPage.Shown shown) {
-        MyTasks.Named named = shown.task().project() == null
-                ? shown.task().initiative()
-                : shown.task().project();
+    private static @Nullable String subject(TaskPage.TaskDetails taskDetails) {
+        MyTasks.Named named = taskDetails.task().project() == null
+                ? taskDetails.task().initiative()
+                : taskDetails.task().project();
         return named == null ? null : named.name();
     }
 }

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.hito.form.FormField;
 import org.hito.form.FormOption;
 import org.hito.form.FormSchema;
-import org.hito.workflow.task.TaskForms.Handed;
+import org.hito.workflow.task.TaskForms.PreparedForm;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -31,8 +31,8 @@ class ManyMattersTest {
         ObjectNode ticked = JsonMapper.shared().createObjectNode();
         ticked.putArray("items").add("a").add("c");
 
-        Handed fewer =
-                new Handed(null, schema, ticked, ticked, null, Map.of()).offeringFirst("items", 2, "Dos de tres");
+        PreparedForm fewer =
+                new PreparedForm(null, schema, ticked, ticked, null, Map.of()).offeringFirst("items", 2, "Dos de tres");
 
         FormField items = fewer.schema().field("items").orElseThrow();
         assertThat(items.options()).isEqualTo(waiting.subList(0, 2));

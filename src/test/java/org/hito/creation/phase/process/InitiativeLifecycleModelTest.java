@@ -22,8 +22,8 @@ import org.camunda.bpm.engine.runtime.ProcessInstance;
 import org.camunda.bpm.engine.test.Deployment;
 import org.camunda.community.process_test_coverage.junit5.platform7.ProcessEngineCoverageExtension;
 import org.hito.workflow.engine.ModelEngine;
-import org.hito.workflow.engine.StandIns;
-import org.hito.workflow.engine.StandInsForgotten;
+import org.hito.workflow.engine.ModelStubs;
+import org.hito.workflow.engine.StubCleanup;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the lifecycle model alone. The phases and the council are stubs with one task each. */
 @Deployment(resources = "bpmn/creation/initiative-lifecycle.bpmn")
-@ExtendWith(StandInsForgotten.class)
+@ExtendWith(StubCleanup.class)
 class InitiativeLifecycleModelTest {
 
     private static final String INITIATIVE = "initiative-1";
@@ -51,7 +51,7 @@ class InitiativeLifecycleModelTest {
 
     @BeforeEach
     void phasesAndCouncil() {
-        standIns = StandIns.deploy(STAND_INS);
+        standIns = ModelStubs.deploy(STAND_INS);
         ModelEngine.delegate("beginOperationDelegate", execution -> operationsBegun++);
         ModelEngine.delegate("suspendWorkDelegate", execution -> below(execution.getProcessInstanceId())
                 .forEach(instance -> runtimeService().suspendProcessInstanceById(instance.getId())));
@@ -211,12 +211,12 @@ class InitiativeLifecycleModelTest {
     }
 
     private static void submit(ProcessInstance life, String phase) {
-        StandIns.answer("phase-" + phase.toLowerCase(Locale.ROOT), life, "itemId", "item-of-" + phase);
+        ModelStubs.answer("phase-" + phase.toLowerCase(Locale.ROOT), life, "itemId", "item-of-" + phase);
     }
 
     private static void resolve(ProcessInstance life, String phase, String resolution) {
         assertThat(life).isWaitingAtExactly("CallActivity_Approve" + phase);
-        StandIns.answer("council-approval", life, "resolution", resolution);
+        ModelStubs.answer("council-approval", life, "resolution", resolution);
     }
 
     private static void tell(String message) {

@@ -6,14 +6,14 @@ import org.camunda.bpm.engine.runtime.ProcessInstance;
 import org.camunda.bpm.engine.test.Deployment;
 import org.camunda.community.process_test_coverage.junit5.platform7.ProcessEngineCoverageExtension;
 import org.hito.workflow.engine.ModelEngine;
-import org.hito.workflow.engine.StandInsForgotten;
+import org.hito.workflow.engine.StubCleanup;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 @Deployment(resources = "bpmn/creation/phase-implementation.bpmn")
-@ExtendWith(StandInsForgotten.class)
+@ExtendWith(StubCleanup.class)
 class PhaseImplementationModelTest {
 
     @RegisterExtension

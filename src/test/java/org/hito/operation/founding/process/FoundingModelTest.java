@@ -17,7 +17,7 @@ import org.camunda.bpm.engine.runtime.ProcessInstance;
 import org.camunda.bpm.engine.test.Deployment;
 import org.camunda.community.process_test_coverage.junit5.platform7.ProcessEngineCoverageExtension;
 import org.hito.workflow.engine.ModelEngine;
-import org.hito.workflow.engine.StandInsForgotten;
+import org.hito.workflow.engine.StubCleanup;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Checks that the founding model creates each designed body or post on its own path. */
 @Deployment(resources = "bpmn/operation/founding.bpmn")
-@ExtendWith(StandInsForgotten.class)
+@ExtendWith(StubCleanup.class)
 class FoundingModelTest {
 
     @RegisterExtension

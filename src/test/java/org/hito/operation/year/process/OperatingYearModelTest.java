@@ -16,8 +16,8 @@ import org.camunda.bpm.engine.runtime.ProcessInstance;
 import org.camunda.bpm.engine.test.Deployment;
 import org.camunda.community.process_test_coverage.junit5.platform7.ProcessEngineCoverageExtension;
 import org.hito.workflow.engine.ModelEngine;
-import org.hito.workflow.engine.StandIns;
-import org.hito.workflow.engine.StandInsForgotten;
+import org.hito.workflow.engine.ModelStubs;
+import org.hito.workflow.engine.StubCleanup;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the operating year's model alone. The council and advisers are stubs. */
 @Deployment(resources = "bpmn/operation/operating-year.bpmn")
-@ExtendWith(StandInsForgotten.class)
+@ExtendWith(StubCleanup.class)
 class OperatingYearModelTest {
 
     private static final String YEAR = "year-1";
@@ -44,7 +44,7 @@ class OperatingYearModelTest {
 
     @BeforeEach
     void others() {
-        standIns = StandIns.deploy("council-approval", "advisory-opinion");
+        standIns = ModelStubs.deploy("council-approval", "advisory-opinion");
         ModelEngine.delegate("consultOnPlanDelegate", execution -> {
             execution.setVariable("advised", advised);
             execution.setVariable("opinionRequestId", "request-1");
@@ -67,7 +67,7 @@ class OperatingYearModelTest {
         ProcessInstance year = begun();
         does(year, "PlanYear");
         assertThat(year).isWaitingAtExactly("CallActivity_ConsultAdvisers");
-        StandIns.answer("advisory-opinion", year, "given", "9");
+        ModelStubs.answer("advisory-opinion", year, "given", "9");
         resolve(year, "CallActivity_ApprovePlan", "APPROVED_WITH_CONDITIONS");
 
         reported(year);
@@ -153,7 +153,7 @@ class OperatingYearModelTest {
 
     private static void resolve(ProcessInstance year, String call, String resolution) {
         assertThat(year).isWaitingAtExactly(call);
-        StandIns.answer("council-approval", year, "resolution", resolution);
+        ModelStubs.answer("council-approval", year, "resolution", resolution);
     }
 
     private static void tell(String message) {

@@ -15,8 +15,8 @@ import org.camunda.bpm.engine.runtime.ProcessInstance;
 import org.camunda.bpm.engine.test.Deployment;
 import org.camunda.community.process_test_coverage.junit5.platform7.ProcessEngineCoverageExtension;
 import org.hito.workflow.engine.ModelEngine;
-import org.hito.workflow.engine.StandIns;
-import org.hito.workflow.engine.StandInsForgotten;
+import org.hito.workflow.engine.ModelStubs;
+import org.hito.workflow.engine.StubCleanup;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests the gate model alone. The council and advisers are stubs. */
 @Deployment(resources = "bpmn/project/project-gate.bpmn")
-@ExtendWith(StandInsForgotten.class)
+@ExtendWith(StubCleanup.class)
 class ProjectGateModelTest {
 
     @RegisterExtension
@@ -39,7 +39,7 @@ class ProjectGateModelTest {
 
     @BeforeEach
     void others() {
-        standIns = StandIns.deploy("council-approval", "advisory-opinion");
+        standIns = ModelStubs.deploy("council-approval", "advisory-opinion");
         ModelEngine.delegate("assessGateDelegate", execution -> {
             assessed++;
             execution.setVariable("mustMet", mustMet);
@@ -75,7 +75,7 @@ class ProjectGateModelTest {
         ProcessInstance gate = reached();
         assertThat(gate).isWaitingAtExactly("CallActivity_ConsultAdvisers");
 
-        StandIns.answer("advisory-opinion", gate, "given", "9");
+        ModelStubs.answer("advisory-opinion", gate, "given", "9");
 
         assertThat(gate).isWaitingAtExactly("UserTask_DecideGate");
     }
@@ -86,7 +86,7 @@ class ProjectGateModelTest {
         ProcessInstance gate = reached();
         assertThat(gate).isWaitingAtExactly("CallActivity_ApproveProject");
 
-        StandIns.answer("council-approval", gate, "resolution", "REJECTED");
+        ModelStubs.answer("council-approval", gate, "resolution", "REJECTED");
 
         assertThat(gate).isEnded().hasPassed("ServiceTask_AdoptResolution").hasNotPassed("UserTask_DecideGate");
     }

@@ -12,8 +12,8 @@ import org.camunda.bpm.engine.runtime.ProcessInstance;
 import org.camunda.bpm.engine.test.Deployment;
 import org.camunda.community.process_test_coverage.junit5.platform7.ProcessEngineCoverageExtension;
 import org.hito.workflow.engine.ModelEngine;
-import org.hito.workflow.engine.StandIns;
-import org.hito.workflow.engine.StandInsForgotten;
+import org.hito.workflow.engine.ModelStubs;
+import org.hito.workflow.engine.StubCleanup;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the parent model alone. Each stage is a stub with one task that ends with the outcome of its gate. */
 @Deployment(resources = "bpmn/project/project-gating.bpmn")
-@ExtendWith(StandInsForgotten.class)
+@ExtendWith(StubCleanup.class)
 class ProjectGatingModelTest {
 
     private static final String PROJECT = "project-1";
@@ -37,7 +37,7 @@ class ProjectGatingModelTest {
 
     @BeforeEach
     void stages() {
-        standIns = StandIns.deploy("project-stage");
+        standIns = ModelStubs.deploy("project-stage");
     }
 
     @AfterEach

@@ -11,8 +11,8 @@ import org.camunda.bpm.engine.runtime.ProcessInstance;
 import org.camunda.bpm.engine.test.Deployment;
 import org.camunda.community.process_test_coverage.junit5.platform7.ProcessEngineCoverageExtension;
 import org.hito.workflow.engine.ModelEngine;
-import org.hito.workflow.engine.StandIns;
-import org.hito.workflow.engine.StandInsForgotten;
+import org.hito.workflow.engine.ModelStubs;
+import org.hito.workflow.engine.StubCleanup;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the stage model alone. The gate at its end is a stub. */
 @Deployment(resources = "bpmn/project/project-stage.bpmn")
-@ExtendWith(StandInsForgotten.class)
+@ExtendWith(StubCleanup.class)
 class ProjectStageModelTest {
 
     @RegisterExtension
@@ -35,7 +35,7 @@ class ProjectStageModelTest {
 
     @BeforeEach
     void gate() {
-        standIns = StandIns.deploy("project-gate");
+        standIns = ModelStubs.deploy("project-gate");
         ModelEngine.delegate("enterStageDelegate", execution -> execution.setVariable("work", work));
         ModelEngine.delegate("checkScopeDelegate", execution -> execution.setVariable("flagged", flagged));
     }
@@ -104,7 +104,7 @@ class ProjectStageModelTest {
 
     private static void passesTheGate(ProcessInstance stage) {
         assertThat(stage).isWaitingAtExactly("CallActivity_PassGate");
-        StandIns.answer("project-gate", stage, "gateOutcome", "GO");
+        ModelStubs.answer("project-gate", stage, "gateOutcome", "GO");
         assertThat(stage).isEnded().hasPassed("EndEvent_StageDecided");
     }
 }

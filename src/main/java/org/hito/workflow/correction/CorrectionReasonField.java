@@ -1,0 +1,34 @@
+package org.hito.workflow.correction;
+
+import org.hito.form.FormSchema.ExtraQuestion;
+import org.hito.workflow.task.TaskForms;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The extra form field for the reason of a correction. It is not stored with the form's answers. */
+@Component
+public class CorrectionReasonField {
+
+    private static final String KEY = "correctionGrounds";
+
+    private final MessageSource messages;
+
+    CorrectionReasonField(MessageSource messages) {
+        this.messages = messages;
+    }
+
+    public TaskForms.PreparedForm addTo(TaskForms.PreparedForm preparedForm) {
+        return preparedForm.asking(new ExtraQuestion(KEY, text("part"), text("label"), text("help")));
+    }
+
+    /** Removes the reason from the answers and returns it. */
+    public static String extract(ObjectNode answers) {
+        return answers.remove(KEY).asString();
+    }
+
+    private String text(String key) {
+        return messages.getMessage("inbox.correction." + key, null, LocaleContextHolder.getLocale());
+    }
+}

@@ -1,0 +1,34 @@
+package org.hito.workflow.engine;
+
+import org.camunda.bpm.engine.impl.incident.DefaultIncidentHandler;
+import org.camunda.bpm.engine.impl.incident.IncidentContext;
+import org.camunda.bpm.engine.runtime.Incident;
+import org.hito.audit.AuditStream;
+import org.hito.audit.AuditLog;
+import org.hito.audit.AuditEntry;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ObjectProvider;
+
+/** Logs and audits a job that has failed its last retry. {@link StuckJobs} shows who is affected. */
+class JobIncidentHandler extends DefaultIncidentHandler {
+
+    private static final Logger LOG = LoggerFactory.getLogger(JobIncidentHandler.class);
+
+    private final ObjectProvider<AuditLog> trail;
+
+    JobIncidentHandler(ObjectProvider<AuditLog> trail) {
+        super(Incident.FAILED_JOB_HANDLER_TYPE);
+        this.trail = trail;
+    }
+
+    @Override
+    public Incident handleIncident(IncidentContext context, String message) {
+        LOG.error("{} has failed for the last time and waits at /incidents: {}", context.getActivityId(), message);
+        trail.getObject()
+                .record(AuditEntry.of(AuditStream.SYSTEM, "job.stuck")
+                        .with("element", context.getActivityId())
+                        .with("job", context.getConfiguration()));
+        return super.handleIncident(context, message);
+    }
+}

@@ -1,0 +1,70 @@
+package org.hito.workflow.engine;
+
+import java.util.List;
+import java.util.function.Supplier;
+import org.camunda.bpm.engine.delegate.TaskListener;
+import org.camunda.bpm.engine.impl.bpmn.behavior.UserTaskActivityBehavior;
+import org.camunda.bpm.engine.impl.bpmn.parser.AbstractBpmnParseListener;
+import org.camunda.bpm.engine.impl.bpmn.parser.BpmnParse;
+import org.camunda.bpm.engine.impl.pvm.process.ActivityImpl;
+import org.camunda.bpm.engine.impl.pvm.process.ScopeImpl;
+import org.camunda.bpm.engine.impl.task.TaskDefinition;
+import org.camunda.bpm.engine.impl.util.xml.Element;
+import org.camunda.bpm.engine.spring.SpringProcessEngineConfiguration;
+import org.camunda.bpm.spring.boot.starter.configuration.Ordering;
+import org.camunda.bpm.spring.boot.starter.configuration.impl.AbstractCamundaConfiguration;
+import org.hito.workflow.region.TaskAssignment;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.core.annotation.Order;
+import org.springframework.stereotype.Component;
+import org.springframework.util.function.SingletonSupplier;
+
+/**
+ * An engine plugin that attaches every {@link TaskWatcher} to every user task. The watchers are looked up lazily, because
+ * the engine is created before them.
+ */
+@Component
+@Order(Ordering.DEFAULT_ORDER + 2)
+class TaskWatcherPlugin extends AbstractCamundaConfiguration {
+
+    private final Supplier<List<TaskWatcher>> told;
+
+    TaskWatcherPlugin(ObjectProvider<TaskWatcher> watchers) {
+        this.told = SingletonSupplier.of(() -> watchers.stream().toList());
+    }
+
+    @Override
+    public void preInit(SpringProcessEngineConfiguration engine) {
+        ParseListeners.add(engine, new Attach());
+    }
+
+    private class Attach extends AbstractBpmnParseListener {
+
+        /** Hito resolves holders and due dates itself, so the engine must neither evaluate nor store them. */
+        @Override
+        public void parseUserTask(Element element, ScopeImpl scope, ActivityImpl activity) {
+            UserTaskActivityBehavior behavior = activity.getActivityBehavior() instanceof UserTaskActivityBehavior plain
+                    ? plain
+                    : (UserTaskActivityBehavior) innerBehavior(activity);
+            TaskDefinition definition = behavior.getTaskDefinition();
+            activity.getProcessDefinition()
+                    .getProperties()
+                    .putMapEntry(
+                            TaskAssignments.PROPERTY,
+                            definition.getKey(),
+                            TaskAssignment.of(name -> element.attributeNS(BpmnParse.CAMUNDA_BPMN_EXTENSIONS_NS, name)));
+            definition.getCandidateGroupIdExpressions().clear();
+            definition.getCandidateUserIdExpressions().clear();
+            definition.setAssigneeExpression(null);
+            definition.setDueDateExpression(null);
+            definition.addTaskListener(
+                    TaskListener.EVENTNAME_CREATE, task -> told.get().forEach(it -> it.created(task)));
+            definition.addTaskListener(
+                    TaskListener.EVENTNAME_DELETE, task -> told.get().forEach(it -> it.deleted(task)));
+        }
+
+        private Object innerBehavior(ActivityImpl multiInstance) {
+            return multiInstance.getActivities().get(0).getActivityBehavior();
+        }
+    }
+}

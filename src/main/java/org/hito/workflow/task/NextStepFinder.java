@@ -1,0 +1,128 @@
+package org.hito.workflow.task;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.platform.CurrentUser;
+import org.hito.platform.web.DateFormatter;
+import org.hito.workflow.engine.ShippedModels;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+
+/** Finds what follows a completed task: the user's next task for the same record, or else a message about what others do now. */
+@Component
+public class NextStepFinder {
+
+    private static final String SAID = "inbox.now.";
+
+    /**
+     * @param task the task that the current user can continue with, or null
+     * @param said a message about what happens next, in the user's language
+     */
+    public record NextStep(@Nullable String task, String said) {}
+
+    /** Names the people whom an open task waits for. The module that knows the holders of all roles implements it. */
+    public interface AssigneeNames {
+
+        /** Their names, in order. */
+        List<String> names(TaskRow open);
+    }
+
+    /** A longer list of names would not help. The limit is Hito's own choice. */
+    private static final int MOST_NAMES = 3;
+
+    private final MyTasks myTasks;
+    private final TaskTable table;
+    private final TaskForms forms;
+    private final TaskNames names;
+    private final TaskCaptions things;
+    private final ObjectProvider<AssigneeNames> doers;
+    private final Audience audience;
+    private final CurrentUser currentUser;
+    private final DateFormatter dateFormatter;
+    private final MessageSource messages;
+
+    NextStepFinder(
+            MyTasks myTasks,
+            TaskTable table,
+            TaskForms forms,
+            TaskNames names,
+            TaskCaptions things,
+            ObjectProvider<AssigneeNames> doers,
+            Audience audience,
+            CurrentUser currentUser,
+            DateFormatter dateFormatter,
+            MessageSource messages) {
+        this.myTasks = myTasks;
+        this.table = table;
+        this.forms = forms;
+        this.names = names;
+        this.things = things;
+        this.doers = doers;
+        this.audience = audience;
+        this.currentUser = currentUser;
+        this.dateFormatter = dateFormatter;
+        this.messages = messages;
+    }
+
+    /** @param done task that the acting person has just completed */
+    public NextStep after(String done) {
+        TaskRow row = myTasks.load(done).row();
+        List<TaskRow> open = table.openOf(row.businessKey(), null);
+        Optional<String> next =
+                open.stream().filter(this::offered).map(TaskRow::id).findFirst();
+        if (next.isPresent()) {
+            return new NextStep(next.get(), message("inbox.completed.next"));
+        }
+        Instant since = row.doneAt();
+        // The holder of a seat does not see the work that their answer starts.
+        List<TaskRow> opened = since == null || row.seat() != null ? List.of() : table.openedAfter(row, since);
+        Optional<TaskRow> ahead = opened.stream().findFirst().or(() -> open.stream()
+                .filter(it -> !ShippedModels.hasForm(it.form()))
+                .findFirst());
+        return new NextStep(null, ahead.map(this::now).orElseGet(() -> message("inbox.completed")));
+    }
+
+    private boolean offered(TaskRow row) {
+        UUID person = currentUser.person();
+        return !row.held()
+                && (row.assignee() == null || row.assignee().equals(person))
+                && forms.handler(row.form()).map(FormHandler::offeredNext).orElse(true)
+                && table.find(row.id())
+                        .filter(it -> audience.includes(person, it.audience()))
+                        .isPresent();
+    }
+
+    /** Steps whose deadline users want to know have their own message. */
+    private String now(TaskRow opened) {
+        String own = SAID + opened.kebab() + (opened.due() == null ? ".open" : "");
+        String day = opened.due() == null ? "" : dateFormatter.day(opened.due());
+        String said = messages.getMessage(own, new Object[] {day}, "", LocaleContextHolder.getLocale());
+        return said == null || said.isEmpty() ? next(opened, day) : said;
+    }
+
+    /** Describes the next task: its subject, who does it and its due date, as far as they are known. */
+    private String next(TaskRow opened, String day) {
+        String about = things.of(List.of(opened)).values().stream()
+                .map(TaskCaptions.TaskCaption::textInInitiative)
+                .collect(Collectors.joining());
+        String name = names.of(opened) + (about.isEmpty() ? "" : ": " + about);
+        List<String> who =
+                doers.stream().flatMap(it -> it.names(opened).stream()).toList();
+        String rest = Stream.concat(
+                        who.size() > MOST_NAMES ? Stream.of() : who.stream(),
+                        day.isEmpty() ? Stream.of() : Stream.of(message("inbox.follows.until", day)))
+                .collect(Collectors.joining(", "));
+        return rest.isEmpty() ? message("inbox.now", name) : message("inbox.follows", name, rest);
+    }
+
+    private String message(String key, Object... args) {
+        return messages.getMessage(key, args, LocaleContextHolder.getLocale());
+    }
+}

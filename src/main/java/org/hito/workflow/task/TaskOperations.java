@@ -1,0 +1,187 @@
+package org.hito.workflow.task;
+
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.hito.identity.PeopleRegister;
+import org.hito.platform.CurrentUser;
+import org.hito.platform.RequestCache;
+import org.hito.workflow.engine.Processes;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.event.EventListener;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/** The operations on tasks that other modules' use cases call. They run in the caller's transaction. */
+@Component
+@Transactional(propagation = Propagation.MANDATORY)
+public class TaskOperations {
+
+    private static final UUID NOBODY = new UUID(0, 0);
+    private static final int MOST = 50;
+
+    /** Roles that one person has at a time. */
+    private static final Set<String> OF_ONE = Set.of(Audience.OWNER, Audience.PERSON, "director", "chair", "seat");
+
+    private final TaskTable table;
+    private final Audience audience;
+    private final Processes processes;
+    private final ApplicationEventPublisher events;
+    private final CurrentUser currentUser;
+    private final Clock clock;
+
+    TaskOperations(
+            TaskTable table,
+            Audience audience,
+            Processes processes,
+            ApplicationEventPublisher events,
+            CurrentUser currentUser,
+            Clock clock) {
+        this.table = table;
+        this.audience = audience;
+        this.processes = processes;
+        this.events = events;
+        this.currentUser = currentUser;
+        this.clock = clock;
+    }
+
+    /** Completes a seat's open task after its action was done elsewhere, such as a directly cast ballot or a recusal. */
+    public void completeForSeat(String businessKey, UUID seat) {
+        for (TaskRow row : table.openOf(businessKey, seat)) {
+            table.doneElsewhere(row.id(), currentUser.get().person(), clock.instant());
+            processes.completeTask(row.id(), Map.of());
+        }
+    }
+
+    /** Gives the open task of a seat to these people, or to nobody. Its draft is deleted. */
+    public void reassignSeat(String businessKey, UUID seat, List<UUID> people) {
+        List<String> keys =
+                people.stream().map(it -> Audience.key(Audience.OWNER, it)).toList();
+        table.openOf(businessKey, seat).forEach(row -> table.changeAudience(row.id(), keys));
+    }
+
+    /** Completes an element's open task after its action was done on another page. Returns false if none is open. */
+    public boolean completeElsewhere(String businessKey, String element, Map<String, Object> facts) {
+        List<TaskRow> open = table.openOf(businessKey, null).stream()
+                .filter(row -> row.element().equals(element))
+                .toList();
+        for (TaskRow row : open) {
+            table.doneElsewhere(row.id(), currentUser.get().person(), clock.instant());
+            processes.completeTask(row.id(), facts);
+        }
+        return !open.isEmpty();
+    }
+
+    /** Puts an initiative's tasks on hold, or resumes them. */
+    public void hold(UUID initiative, boolean held) {
+        table.hold(initiative, held);
+    }
+
+    /** Releases the tasks that these people claimed in a role that they no longer have. */
+    public void releaseClaims(Collection<UUID> people, String role, UUID holder) {
+        table.release(people, role + "@" + holder);
+    }
+
+    /** Releases every task that a person who left the team had claimed in its initiative. */
+    public void releaseAllClaims(UUID person, UUID initiative) {
+        table.release(person, initiative);
+    }
+
+    /** Releases the tasks of a disabled account, so that others can do them. */
+    @EventListener
+    public void accessClosed(PeopleRegister.AccessClosed closed) {
+        table.release(closed.person());
+    }
+
+    /** Returns the tasks that only this person can do, by due date. */
+    @Transactional(propagation = Propagation.SUPPORTS)
+    public List<TaskRow> onlyFor(UUID person, int limit) {
+        Audience.PersonKeys all = audience.of(person);
+        Audience.PersonKeys alone = new Audience.PersonKeys(
+                person,
+                Arrays.stream(all.keys())
+                        .filter(it -> OF_ONE.contains(it.substring(0, it.indexOf('@'))))
+                        .toArray(String[]::new),
+                Arrays.stream(all.roles()).filter(OF_ONE::contains).toArray(String[]::new),
+                new UUID[0]);
+        return table.page(alone, MyTasks.Scope.BOTH, null, null, null, limit);
+    }
+
+    /** Gives an open task to another audience, dropping its claim and its draft. Returns false if the audience is unchanged. */
+    public boolean changeAudience(TaskRow task, Collection<String> keys) {
+        List<String> before = table.audiences(List.of(task.id())).getOrDefault(task.id(), List.of());
+        if (Set.copyOf(before).equals(Set.copyOf(keys))) {
+            return false;
+        }
+        table.changeAudience(task.id(), keys);
+        events.publishEvent(new TaskOpened(
+                task.id(),
+                task.process(),
+                task.processInstance(),
+                task.element(),
+                task.initiative(),
+                task.seat(),
+                List.copyOf(keys)));
+        return true;
+    }
+
+    /** Transfers the tasks under a business key that are addressed to one person by name to another person, with their drafts. */
+    public void transfer(String businessKey, UUID from, UUID to) {
+        table.transfer(businessKey, from, to);
+    }
+
+    /** Whether a task is open at one of these elements. */
+    @Transactional(propagation = Propagation.SUPPORTS)
+    public boolean isOpen(String businessKey, Collection<String> elements) {
+        return table.openOf(businessKey, null).stream().anyMatch(row -> elements.contains(row.element()));
+    }
+
+    /** Open tasks of a process at these elements, whatever initiative they belong to. */
+    @Transactional(propagation = Propagation.SUPPORTS)
+    public List<TaskRow> openAt(String process, Collection<String> elements) {
+        return table.openAt(process, elements);
+    }
+
+    public void due(String process, String businessKey, Instant due) {
+        table.due(process, businessKey, due);
+    }
+
+    /** Returns an initiative's open tasks. The caller checks that the user may see its work. */
+    @Transactional(propagation = Propagation.SUPPORTS)
+    public List<TaskRow> openIn(UUID initiative) {
+        return openIn(List.of(initiative));
+    }
+
+    /** Returns the open tasks of several initiatives, by due date. */
+    @Transactional(propagation = Propagation.SUPPORTS)
+    public List<TaskRow> openIn(Collection<UUID> initiatives) {
+        return RequestCache.read(new OpenIn(Set.copyOf(initiatives)), () -> table.openIn(initiatives));
+    }
+
+    private record OpenIn(Set<UUID> initiatives) {}
+
+    /** The open tasks of these projects, by due date. */
+    @Transactional(propagation = Propagation.SUPPORTS)
+    public List<TaskRow> openInProjects(Collection<UUID> projects) {
+        return table.openInProjects(projects);
+    }
+
+    /** Returns the audience keys by task id, such as {@code director@<initiative>} or {@code chair@<body>}. */
+    @Transactional(propagation = Propagation.SUPPORTS)
+    public Map<String, List<String>> audiences(Collection<String> tasks) {
+        return table.audiences(tasks);
+    }
+
+    /** Returns an initiative's open tasks that a person with this role may claim now, by due date. */
+    @Transactional(propagation = Propagation.SUPPORTS)
+    public List<TaskRow> openTo(String role, UUID initiative) {
+        Audience.PersonKeys whoever = Audience.PersonKeys.toOne(NOBODY, Audience.key(role, initiative));
+        return table.page(whoever, MyTasks.Scope.AVAILABLE, initiative, null, null, MOST);
+    }
+}
