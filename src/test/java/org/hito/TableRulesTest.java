@@ -42,7 +42,7 @@ class TableRulesTest {
 
     /** A tamper comparison reads real tables, because whoever can change a row could also change a view. */
     private static final Pattern TAMPER_COMPARISON =
-            Pattern.compile("import org\\.hito\\.audit\\.(record\\.)?(TrailedRecords|RecordType|Comparison)\\b");
+            Pattern.compile("import org\\.hito\\.audit\\.(record\\.)?(RecordType|Comparison)\\b");
 
     private static final Set<String> TABLES = files(Path.of("src/main/resources/db/migration"), ".sql").stream()
             .flatMap(file -> names(CREATE, read(file)))

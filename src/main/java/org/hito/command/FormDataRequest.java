@@ -13,11 +13,14 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param beside keys other than {@code data}, which are not allowed
  */
-@Schema(name = "SentForm")
+@Schema(name = FormDataRequest.SCHEMA)
 public record FormDataRequest(
         @Schema(requiredMode = RequiredMode.REQUIRED, description = "The answers, by the keys of the form") @Nullable
                 ObjectNode data,
         @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> beside) {
+
+    /** The permanent name of the schema in the OpenAPI document. */
+    public static final String SCHEMA = "SentForm";
 
     public Set<String> unknown() {
         return beside == null ? Set.of() : beside.keySet();

@@ -98,7 +98,7 @@ class CommandRoutesTest {
                         it -> it.matches(
                                 "(CallOff|Cancel|Close|Discard|Drop|End|Erase|Merge|Remove|Reset|Retire|Revoke|Waive|Withdraw|WriteOff)[A-Z].*"))
                 .containsExactlyInAnyOrder(
-                        "RemoveCommunity", "RemoveGuest", "RemovePaper", "RetireGoal", "WithdrawProposal");
+                        "RemoveCommunity", "RemoveGuest", "RemoveAgendaDocument", "RetireGoal", "WithdrawProposal");
     }
 
     @Test

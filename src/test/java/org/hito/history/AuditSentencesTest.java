@@ -37,14 +37,14 @@ class AuditSentencesTest {
                 .allSatisfy(event -> assertThat(texts).containsKey("trail." + event));
     }
 
-    /** Texts that look like an event, in classes that write the trail; keys of other texts are none. */
+    /** String literals that look like an event name, in the classes that write audit entries. */
     private static Set<String> events() throws IOException {
         Set<String> events = new TreeSet<>();
         try (Stream<Path> files = Files.walk(SOURCES)) {
             files.filter(it -> it.toString().endsWith(".java"))
                     .map(AuditSentencesTest::read)
-                    .filter(source -> source.contains("Trail.of(")
-                            || source.contains("TrailEntry.of(")
+                    .filter(source -> source.contains("AuditWriter.of(")
+                            || source.contains("AuditEntry.of(")
                             || source.contains("import org.hito.audit.AuditEntry"))
                     .forEach(source -> {
                         Matcher found = EVENT.matcher(source);

@@ -38,7 +38,7 @@ class EntryKeysTest {
             for (Path file :
                     classes.filter(it -> it.toString().endsWith(".java")).toList()) {
                 String source = Files.readString(file);
-                if (source.contains("TrailEntry")) {
+                if (source.contains("AuditEntry")) {
                     Map<String, String> constants = new HashMap<>();
                     CONSTANT.matcher(source).results().forEach(it -> constants.put(it.group(1), it.group(2)));
                     ENTERED.matcher(source)

@@ -17,8 +17,8 @@ final class ApplicationSnapshot {
 
     /** Caches that are slow to fill and that no restore outdates. Their keys are languages, source texts or the engine's UUIDs. */
     private static final Set<String> PURE_CACHES = Set.of(
-            "AllTexts.plain",
-            "AllTexts.behind",
+            "SearchableMessageSource.plain",
+            "SearchableMessageSource.behind",
             "CamundaModels.models",
             "CamundaModels.steps",
             "CamundaModels.ways",

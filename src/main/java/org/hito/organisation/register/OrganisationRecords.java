@@ -81,7 +81,7 @@ class OrganisationRecords implements RecordDeclaration {
                                 "an initiative's description of an actor",
                                 "Its entries hold only the changes. The name and the register are compared.")
                         .readableBy(READERS)
-                        .notSearchable("Finder adds actors to the results from ActorSearch")
+                        .notSearchable("NameSearch adds participants to the results from ParticipantSearch")
                         .events("actor.changed", "actor.identified", "actor.renamed")
                         .ownedBy("initiative")
                         .referencesOrganisation("organisation")

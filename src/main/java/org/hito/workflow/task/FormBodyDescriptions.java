@@ -75,7 +75,7 @@ class FormBodyDescriptions implements GlobalOpenApiCustomizer {
     }
 
     private static boolean isForm(MediaType content) {
-        return (Components.COMPONENTS_SCHEMAS_REF + FormDataRequest.class.getSimpleName())
+        return (Components.COMPONENTS_SCHEMAS_REF + FormDataRequest.SCHEMA)
                 .equals(content.getSchema().get$ref());
     }
 

@@ -42,15 +42,15 @@ class IdempotencyRulesTest {
 
     /** Fields that look like secrets but are not. A webhook's URL is only hashed, so that another URL gives 409. */
     private static final Set<String> HARMLESS = Set.of(
+            "AddCommunityRequest.address",
             "CommunityJson.address",
             "CorrectedRecord.path",
+            "EnrolmentChoiceRequest.chainLink",
             "FormValue.path",
             "KeptRecord.path",
             "NetworkPages.address",
             "Reason.url",
             "Rescheduled.url",
-            "SentCommunity.address",
-            "SentEnrolment.chainLink",
             "WebhookChange.url",
             "WebhookRequest.url",
             "WebhookPages.url");
