@@ -16,7 +16,7 @@ import org.springframework.http.HttpStatus;
         page = "/audit/alarms/put-away",
         operation = "solvedAlarm_putAway",
         status = HttpStatus.NO_CONTENT)
-public class DismissSolvedAlarms implements ButtonCommand<None, None> {
+class DismissSolvedAlarms implements ButtonCommand<None, None> {
 
     private final SolvedAlarms alarms;
     private final AuditLog auditLog;

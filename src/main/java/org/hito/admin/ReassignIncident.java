@@ -23,7 +23,7 @@ import org.springframework.util.StringUtils;
         status = HttpStatus.NO_CONTENT,
         errors = CommandRoute.Errors.ALL,
         notice = "upkeep.incidents.reassigned")
-public class ReassignIncident implements IncidentCommand<ReassignIncident.Reassignment> {
+class ReassignIncident implements IncidentCommand<ReassignIncident.Reassignment> {
 
     /** @param person a username */
     public record Reassignment(@Nullable String person, @Nullable String grounds) {}

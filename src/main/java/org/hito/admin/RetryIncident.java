@@ -19,7 +19,7 @@ import org.springframework.http.HttpStatus;
         status = HttpStatus.NO_CONTENT,
         errors = CommandRoute.Errors.ALL,
         notice = "upkeep.incidents.retried")
-public class RetryIncident implements IncidentCommand<ReasonRequest> {
+class RetryIncident implements IncidentCommand<ReasonRequest> {
 
     private final IncidentRepairs repairs;
     private final People people;

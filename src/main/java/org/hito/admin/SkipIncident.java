@@ -18,7 +18,7 @@ import org.springframework.http.HttpStatus;
         status = HttpStatus.NO_CONTENT,
         errors = CommandRoute.Errors.ALL,
         notice = "upkeep.incidents.skipped")
-public class SkipIncident implements IncidentCommand<ReasonRequest> {
+class SkipIncident implements IncidentCommand<ReasonRequest> {
 
     private final IncidentRepairs repairs;
     private final People people;

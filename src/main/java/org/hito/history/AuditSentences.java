@@ -27,7 +27,7 @@ import org.springframework.stereotype.Component;
  * filled in.
  */
 @Component
-public class AuditSentences {
+class AuditSentences {
 
     private static final Set<String> MONEY = Set.of(
             "amount",

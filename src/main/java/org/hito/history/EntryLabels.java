@@ -16,7 +16,7 @@ import org.springframework.stereotype.Component;
  * verify the log.
  */
 @Component
-public class EntryLabels {
+class EntryLabels {
 
     /** @param technical whether the field matters only for verifying the log */
     public record Label(String words, boolean technical) {}

@@ -19,7 +19,7 @@ import org.springframework.http.HttpStatus;
         status = HttpStatus.NO_CONTENT,
         notice = "identity.person.sessions-ended")
 @Irreversible("confirm.end-sessions")
-public class EndPersonSessions implements ButtonCommand<PersonId, None> {
+class EndPersonSessions implements ButtonCommand<PersonId, None> {
 
     private final PersonRepository accounts;
     private final OpenSessions sessions;

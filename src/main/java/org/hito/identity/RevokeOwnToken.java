@@ -25,7 +25,7 @@ import org.springframework.http.HttpStatus;
 @OpenToFirms
 @ApiTag(ApiSubject.TOKENS)
 @Irreversible("confirm.revoke-token")
-public class RevokeOwnToken implements ButtonCommand<UUID, None>, SubjectLoader<UUID> {
+class RevokeOwnToken implements ButtonCommand<UUID, None>, SubjectLoader<UUID> {
 
     private final Tokens tokens;
     private final CurrentUser currentUser;

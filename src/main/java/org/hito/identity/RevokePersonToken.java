@@ -24,7 +24,7 @@ import org.springframework.http.HttpStatus;
         notice = "identity.token.revoked")
 @ApiTag(ApiSubject.TOKENS)
 @Irreversible("confirm.revoke-token")
-public class RevokePersonToken
+class RevokePersonToken
         implements ButtonCommand<RevokePersonToken.Token, None>, SubjectLoader<RevokePersonToken.Token> {
 
     /** @param back the page that offered the command */

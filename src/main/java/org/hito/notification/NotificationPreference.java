@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /** One person's notification preferences: the language, and the frequency of each kind. */
-public record NotificationPreference(Locale language, Map<String, Frequency> chosen) {
+record NotificationPreference(Locale language, Map<String, Frequency> chosen) {
 
     static final Locale SPANISH = Locale.forLanguageTag("es");
 

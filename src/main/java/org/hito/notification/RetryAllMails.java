@@ -19,7 +19,7 @@ import org.hito.platform.Permission;
         operation = "mailQueue_retryAll",
         notice = "notification.queue.retried",
         back = "/mail-queue")
-public class RetryAllMails implements ButtonCommand<None, RetryAllMails.Retried> {
+class RetryAllMails implements ButtonCommand<None, RetryAllMails.Retried> {
 
     /** @param retried the number of mails that were queued again */
     public record Retried(int retried) {}

@@ -23,7 +23,7 @@ import org.hito.platform.StateConflict;
         api = "POST /api/mail-queue/mails/{id:uuid}/retry",
         operation = "mailQueue_retry",
         notice = "notification.queue.retried")
-public class RetryMail implements ButtonCommand<UUID, MailQueue.QueuedMail>, SubjectLoader<UUID> {
+class RetryMail implements ButtonCommand<UUID, MailQueue.QueuedMail>, SubjectLoader<UUID> {
 
     private final MailQueue queue;
     private final MailTable mails;

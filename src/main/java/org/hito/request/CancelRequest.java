@@ -25,7 +25,7 @@ import org.hito.workflow.task.FormEntries;
         errors = CommandRoute.Errors.ALL,
         notice = "requests.cancelled")
 @Irreversible("confirm.cancel-request")
-public class CancelRequest implements InputCommand<Request, ReasonRequest, None> {
+class CancelRequest implements InputCommand<Request, ReasonRequest, None> {
 
     private final RequestLifecycle life;
     private final RequestVotes votes;

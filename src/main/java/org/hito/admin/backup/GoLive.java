@@ -20,7 +20,7 @@ import org.springframework.http.HttpStatus;
         notice = "upkeep.hold.released",
         back = "/")
 @Irreversible("confirm.go-live")
-public class GoLive implements ButtonCommand<None, None> {
+class GoLive implements ButtonCommand<None, None> {
 
     private final MessageHold hold;
     private final People people;

@@ -27,7 +27,7 @@ import org.springframework.http.HttpStatus;
         status = HttpStatus.NO_CONTENT,
         notice = "keeping.hold.lifted")
 @Irreversible("confirm.lift-hold")
-public class LiftRetentionHold implements InputCommand<UUID, LiftRetentionHold.Lifting, None>, SubjectLoader<UUID> {
+class LiftRetentionHold implements InputCommand<UUID, LiftRetentionHold.Lifting, None>, SubjectLoader<UUID> {
 
     public record Lifting(@Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String grounds) {}
 

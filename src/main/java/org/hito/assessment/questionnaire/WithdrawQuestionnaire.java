@@ -17,7 +17,7 @@ import org.springframework.http.HttpStatus;
         status = HttpStatus.NO_CONTENT,
         notice = "questionnaire.withdrawn")
 @Irreversible("confirm.withdraw-questionnaire")
-public class WithdrawQuestionnaire implements ButtonCommand<QuestionnaireSummary, None> {
+class WithdrawQuestionnaire implements ButtonCommand<QuestionnaireSummary, None> {
 
     private final Questionnaires questionnaires;
 

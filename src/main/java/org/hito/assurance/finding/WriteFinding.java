@@ -43,7 +43,7 @@ import tools.jackson.databind.json.JsonMapper;
         notice = "finding.written",
         back = "/findings")
 @CommandForm(title = "finding.write", lead = "finding.write.lead", backLabel = "finding.title")
-public class WriteFinding implements FormCommand<None, Finding> {
+class WriteFinding implements FormCommand<None, Finding> {
 
     static final String PROCESS = "audit-finding";
 

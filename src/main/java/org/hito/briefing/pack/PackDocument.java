@@ -3,7 +3,7 @@ package org.hito.briefing.pack;
 import org.jspecify.annotations.Nullable;
 
 /** A document of an agenda point. Either it is included as {@code part}, or {@code omission} says why it is only linked. */
-public record PackDocument(String name, String path, @Nullable PdfPart part, @Nullable Omission omission) {
+record PackDocument(String name, String path, @Nullable PdfPart part, @Nullable Omission omission) {
 
     public enum Omission {
         NOT_PDF,

@@ -14,7 +14,7 @@ import org.hito.platform.StateConflict;
         page = "/bodies/{id}/reinstate",
         notice = "council.body.reinstated",
         errors = CommandRoute.Errors.ALL)
-public class ReinstateBody implements ButtonCommand<Body, Body> {
+class ReinstateBody implements ButtonCommand<Body, Body> {
 
     private final Administration administration;
     private final Bodies bodies;

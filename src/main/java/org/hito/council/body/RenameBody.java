@@ -28,7 +28,7 @@ import tools.jackson.databind.json.JsonMapper;
         page = "/bodies/{id}/rename",
         notice = "council.body.renamed",
         errors = CommandRoute.Errors.ALL)
-public class RenameBody implements InputCommand<Body, RenameBody.BodyName, Body>, InlineEdit<Body> {
+class RenameBody implements InputCommand<Body, RenameBody.BodyName, Body>, InlineEdit<Body> {
 
     public record BodyName(@Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String name) {}
 

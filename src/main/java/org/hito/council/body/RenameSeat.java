@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
         page = "/bodies/{id}/seats/{seat}/rename",
         notice = "council.seat.renamed",
         errors = CommandRoute.Errors.ALL)
-public class RenameSeat implements InputCommand<SeatContext, RenameSeat.SeatName, Body>, InlineEdit<SeatContext> {
+class RenameSeat implements InputCommand<SeatContext, RenameSeat.SeatName, Body>, InlineEdit<SeatContext> {
 
     /** @param sector unchanged if omitted */
     public record SeatName(

@@ -16,7 +16,7 @@ import org.hito.platform.Permission;
         api = "PUT /api/bodies/{id}/settings",
         operation = "body_change")
 @ETagSource("/api/bodies/{id}")
-public class ReplaceRule implements InputCommand<Body, CouncilRule, None>, Versioned<Body> {
+class ReplaceRule implements InputCommand<Body, CouncilRule, None>, Versioned<Body> {
 
     private final ChangeRule changeRule;
     private final Bodies bodies;

@@ -19,7 +19,7 @@ import org.hito.platform.StateConflict;
         notice = "council.body.retired",
         errors = CommandRoute.Errors.ALL)
 @Irreversible("confirm.retire-body")
-public class RetireBody implements InputCommand<Body, ReasonRequest, Body> {
+class RetireBody implements InputCommand<Body, ReasonRequest, Body> {
 
     private final Administration administration;
     private final Bodies bodies;

@@ -16,7 +16,7 @@ import org.hito.platform.StateConflict;
         notice = "council.seat.retired",
         errors = CommandRoute.Errors.ALL)
 @Irreversible("confirm.retire-seat")
-public class RetireSeat implements InputCommand<SeatContext, ReasonRequest, Body> {
+class RetireSeat implements InputCommand<SeatContext, ReasonRequest, Body> {
 
     private final Administration administration;
     private final BodyTable table;

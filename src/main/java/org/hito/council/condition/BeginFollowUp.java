@@ -10,7 +10,7 @@ import org.springframework.transaction.annotation.Transactional;
 
 /** Starts the follow-up of each condition, in the transaction of the decision that set it. */
 @Component
-public class BeginFollowUp {
+class BeginFollowUp {
 
     private final ConditionTable table;
     private final ConditionProcess token;

@@ -14,7 +14,7 @@ import org.springframework.transaction.annotation.Transactional;
  * condition has ended in the meantime.
  */
 @Component
-public class ConditionMotionListener {
+class ConditionMotionListener {
 
     private final ConditionTable table;
     private final ConditionMotions motions;

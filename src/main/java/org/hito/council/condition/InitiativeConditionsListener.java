@@ -20,7 +20,7 @@ import org.springframework.transaction.annotation.Transactional;
 
 /** Pauses, postpones or drops the conditions of an initiative when it is put on hold, resumed or closed. */
 @Component
-public class InitiativeConditionsListener {
+class InitiativeConditionsListener {
 
     private final ConditionTable table;
     private final ConditionProcess token;

@@ -24,7 +24,7 @@ import org.springframework.core.annotation.Order;
         may = "waive",
         notice = "council.condition.waived")
 @Irreversible("confirm.waive-condition")
-public class WaiveCondition implements InputCommand<ConditionContext, ReasonRequest, None> {
+class WaiveCondition implements InputCommand<ConditionContext, ReasonRequest, None> {
 
     private final ConditionTable table;
     private final ConditionProcess token;

@@ -15,7 +15,7 @@ import org.springframework.transaction.annotation.Transactional;
 
 /** Notifies the body's chair and the initiative's director, once per review date, that a decision is due for review. */
 @Component
-public class DecisionReviewReminders {
+class DecisionReviewReminders {
 
     private final JdbcClient jdbc;
     private final CommunityCalendar calendar;

@@ -44,7 +44,7 @@ import org.springframework.http.HttpStatus;
         operation = "election_ask",
         status = HttpStatus.CREATED,
         notice = "council.choice.waits")
-public class AskToChoose
+class AskToChoose
         implements FormCommand<Body, AskToChoose.SubmittedChoice>,
                 SubjectLoader<Body>,
                 ApiView<AskToChoose.SubmittedChoice, AskToChoose.AskedView> {

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param options for any other choice
  * @param ballot open by default
  */
-public record AskToChooseForm(
+record AskToChooseForm(
         String title,
         String text,
         About about,

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param others unknown keys, which are rejected
  */
 @Schema(name = "SentSharing")
-public record CommentPeriodRequest(
+record CommentPeriodRequest(
         @Schema(format = "date") @Nullable String until,
         @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
         implements ExtraKeys {}

@@ -8,7 +8,7 @@ import org.springframework.transaction.annotation.Transactional;
 
 /** Withdraws the notifications that ask for comments once the minutes are approved. */
 @Component
-public class CommentRequestCleanup {
+class CommentRequestCleanup {
 
     private final InAppNotifications inAppNotifications;
 

@@ -25,7 +25,7 @@ import org.hito.platform.StateConflict;
         optionalBody = true,
         notice = "council.draft.worded",
         back = "/minutes/{id}/draft")
-public class CorrectFormalities
+class CorrectFormalities
         implements InputCommand<MinutesContext, SessionFormalitiesRequest, DraftId>, InlineEdit<MinutesContext> {
 
     private final SessionFormalities formalities;

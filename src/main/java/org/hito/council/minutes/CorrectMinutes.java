@@ -36,7 +36,7 @@ import org.springframework.http.HttpStatus;
         optionalBody = true,
         may = "correct",
         notice = "council.minutes.corrected-notice")
-public class CorrectMinutes implements InputCommand<MinutesContext, MinutesCorrectionRequest, MinutesId> {
+class CorrectMinutes implements InputCommand<MinutesContext, MinutesCorrectionRequest, MinutesId> {
 
     private static final int MAX_TEXT = 20_000;
 

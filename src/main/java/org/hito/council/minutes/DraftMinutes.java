@@ -29,7 +29,7 @@ import org.springframework.transaction.annotation.Transactional;
  * skipped.
  */
 @Component
-public class DraftMinutes {
+class DraftMinutes {
 
     static final Locale SPANISH = Locale.forLanguageTag("es");
 

@@ -3,7 +3,7 @@ package org.hito.council.minutes;
 import org.hito.document.FileChangedException;
 
 /** Thrown when the stored PDF of signed minutes differs from the one that was signed; it is then not served. */
-public class MinutesChanged extends FileChangedException {
+class MinutesChanged extends FileChangedException {
 
     MinutesChanged(Minutes minutes) {
         super("problem.minutes-changed", minutes.number());

@@ -12,6 +12,6 @@ import org.jspecify.annotations.Nullable;
  * @param others unknown keys, which are rejected
  */
 @Schema(name = "SentCorrection")
-public record MinutesCorrectionRequest(
+record MinutesCorrectionRequest(
         @Nullable String text, @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
         implements ExtraKeys {}

@@ -17,7 +17,7 @@ import org.springframework.transaction.annotation.Transactional;
  * back to their editors, because approved text cannot change.
  */
 @Component
-public class MinutesVoteListener {
+class MinutesVoteListener {
 
     private final MinutesApprovalTable points;
     private final ApproveMinutes approve;

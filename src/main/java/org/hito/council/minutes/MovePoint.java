@@ -21,7 +21,7 @@ import org.hito.platform.Permission;
         notice = "council.draft.moved",
         back = "/minutes/{id}/draft",
         errors = CommandRoute.Errors.ALL)
-public class MovePoint implements InputCommand<MinutesContext, PointPositionRequest, DraftId> {
+class MovePoint implements InputCommand<MinutesContext, PointPositionRequest, DraftId> {
 
     private final MinutesDraftService desk;
     private final DraftTable table;

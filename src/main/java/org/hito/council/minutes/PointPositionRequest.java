@@ -13,6 +13,6 @@ import org.jspecify.annotations.Nullable;
  * @param others unknown keys, which are rejected
  */
 @Schema(name = "SentPlace")
-public record PointPositionRequest(
+record PointPositionRequest(
         @Nullable Integer place, @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
         implements ExtraKeys {}

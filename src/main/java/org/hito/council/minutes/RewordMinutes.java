@@ -11,7 +11,7 @@ import org.springframework.transaction.annotation.Transactional;
  * audit log.
  */
 @Component
-public class RewordMinutes {
+class RewordMinutes {
 
     private final MinutesTable table;
     private final CanonicalText canonical;

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param others unknown keys, which are rejected
  */
 @Schema(name = "SentFormalities")
-public record SessionFormalitiesRequest(
+record SessionFormalitiesRequest(
         @Schema(allowableValues = {"ORDINARY", "EXTRAORDINARY"}) @Nullable String type,
         @Nullable Boolean agendaApproved,
         @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)

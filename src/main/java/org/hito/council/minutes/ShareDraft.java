@@ -30,7 +30,7 @@ import org.springframework.core.annotation.Order;
         notice = "council.draft.shared",
         back = "/minutes/{id}/draft",
         errors = CommandRoute.Errors.ALL)
-public class ShareDraft implements InputCommand<MinutesContext, CommentPeriodRequest, DraftId> {
+class ShareDraft implements InputCommand<MinutesContext, CommentPeriodRequest, DraftId> {
 
     private final MinutesDraftService desk;
     private final CommentTable table;

@@ -11,7 +11,7 @@ import org.springframework.transaction.annotation.Transactional;
  * answer.
  */
 @Component
-public class VoteRemarksAsComments {
+class VoteRemarksAsComments {
 
     private final DraftTable table;
     private final CommentTable comments;

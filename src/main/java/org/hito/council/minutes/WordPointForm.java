@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The fields of the form {@code word-point}, which edits an agenda item in draft minutes. */
-public record WordPointForm(
+record WordPointForm(
         String title, @Nullable String discussed, @Nullable String recommendations, @Nullable List<Row> tasks) {
 
     /**

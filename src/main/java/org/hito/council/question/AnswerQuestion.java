@@ -29,7 +29,7 @@ import org.hito.platform.StateConflict;
         optionalBody = true,
         may = "answer",
         notice = "council.question.answered")
-public class AnswerQuestion
+class AnswerQuestion
         implements InputCommand<QuestionContext, QuestionTextRequest, QuestionContext>,
                 SubjectLoader<QuestionContext>,
                 ApiView<QuestionContext, List<QuestionsOfItem.AskedQuestion>> {

@@ -25,7 +25,7 @@ import org.hito.platform.StateConflict;
         optionalBody = true,
         may = "ask",
         notice = "council.question.asked")
-public class AskDirector
+class AskDirector
         implements InputCommand<RoundContext, QuestionTextRequest, None>, ApiView<RoundContext, List<QuestionsOfItem.AskedQuestion>> {
 
     private final QuestionTable table;

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param answer null until the director has answered
  */
-public record MemberQuestion(
+record MemberQuestion(
         UUID id,
         UUID item,
         UUID askedBy,

@@ -8,4 +8,4 @@ import org.hito.council.item.Item;
  *
  * @param round the round on whose page the question is shown
  */
-public record QuestionContext(UUID round, Item item, MemberQuestion question) {}
+record QuestionContext(UUID round, Item item, MemberQuestion question) {}

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param others unknown keys
  */
 @Schema(name = "SentText")
-public record QuestionTextRequest(
+record QuestionTextRequest(
         @Nullable String text, @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
         implements ExtraKeys {
 

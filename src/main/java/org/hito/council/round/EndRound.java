@@ -15,7 +15,7 @@ import org.springframework.stereotype.Component;
 
 /** Closes a locked round, logs the result and publishes it as an event. The process advances afterwards. */
 @Component
-public class EndRound {
+class EndRound {
 
     /** Other modules store a ballot's reasons together with a label for their author, and that label is in Spanish. */
     private static final Locale OF_RECORD = Locale.forLanguageTag("es");

@@ -27,7 +27,7 @@ import org.springframework.stereotype.Component;
 
 /** Loads rounds with their rolls and ballots. Lock a round before changing it. */
 @Component
-public class RoundTable {
+class RoundTable {
 
     static final Rows<Item> ITEM = Rows.of(Item.class);
     private static final Rows<Round.Start> START = Rows.of(Round.Start.class);

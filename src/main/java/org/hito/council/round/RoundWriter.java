@@ -13,7 +13,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Writes changes to matters, rounds and ballots, updating only what changed. */
 @Component
-public class RoundWriter {
+class RoundWriter {
 
     private final JdbcTemplate jdbc;
     private final JsonMapper json;

@@ -21,7 +21,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 /** Stores the encrypted ballots of secret votes that are still open. The caller has locked the round. */
 @Component
 @Transactional(propagation = Propagation.MANDATORY)
-public class SealedVotes {
+class SealedVotes {
 
     private record Row(String handle, byte[] content) {}
 

@@ -32,7 +32,7 @@ import org.springframework.dao.DuplicateKeyException;
         optionalBody = true,
         may = "add",
         notice = "council.session.added")
-public class AddToAgenda implements InputCommand<SessionContext, AgendaPointRequest, None> {
+class AddToAgenda implements InputCommand<SessionContext, AgendaPointRequest, None> {
 
     private static final int MAX_TITLE = 200;
     private static final int MAX_TEXT = 4_000;

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param others unknown keys, which are rejected
  */
 @Schema(name = "SentPoint")
-public record AgendaPointRequest(
+record AgendaPointRequest(
         @Nullable String item,
         @Nullable String title,
         @Nullable String text,

@@ -16,7 +16,7 @@ import org.springframework.transaction.annotation.Transactional;
 
 /** Updates a session's agenda item when its round ends. The round is locked; the session may not be. */
 @Component
-public class AgendaStatusListener {
+class AgendaStatusListener {
 
     private final SessionTable table;
     private final SessionWriter writer;

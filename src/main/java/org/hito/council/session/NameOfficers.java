@@ -30,7 +30,7 @@ import org.springframework.core.annotation.Order;
         may = "officers",
         notice = "council.officers.named",
         errors = CommandRoute.Errors.ALL)
-public class NameOfficers implements InputCommand<SessionContext, SessionOfficersRequest, None> {
+class NameOfficers implements InputCommand<SessionContext, SessionOfficersRequest, None> {
 
     private final SessionOfficers officers;
     private final TakeAttendance attendance;

@@ -25,7 +25,7 @@ import org.springframework.core.annotation.Order;
         optionalBody = true,
         may = "object",
         notice = "council.session.objected")
-public class ObjectToHand implements InputCommand<PointContext, SessionTextRequest, None> {
+class ObjectToHand implements InputCommand<PointContext, SessionTextRequest, None> {
 
     private final SessionWriter writer;
     private final SessionAuditWriter auditLog;

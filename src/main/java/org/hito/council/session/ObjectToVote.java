@@ -25,7 +25,7 @@ import org.hito.platform.StateConflict;
         operation = "phone_object",
         optionalBody = true,
         notice = "council.phone.objected")
-public class ObjectToVote
+class ObjectToVote
         implements InputCommand<RoundContext, PhonedVoteRequest, None>, ApiView<RoundContext, List<PhonedVotesOfRound.PhonedVoteView>> {
 
     private final PhonedVotes votes;

@@ -17,7 +17,7 @@ import org.springframework.transaction.annotation.Transactional;
  */
 @Component
 @Transactional(propagation = Propagation.MANDATORY)
-public class PhonedVoteNotificationCleanup {
+class PhonedVoteNotificationCleanup {
 
     private final InAppNotifications inAppNotifications;
 

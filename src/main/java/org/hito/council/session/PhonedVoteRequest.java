@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param others unknown keys
  */
 @Schema(name = "SentVote")
-public record PhonedVoteRequest(
+record PhonedVoteRequest(
         @Nullable String seat,
         @Nullable String vote,
         @Nullable String grounds,

@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
         optionalBody = true,
         may = "phone",
         notice = "council.phone.written")
-public class RecordPhonedVote
+class RecordPhonedVote
         implements InputCommand<RoundContext, PhonedVoteRequest, None>, ApiView<RoundContext, List<PhonedVotesOfRound.PhonedVoteView>> {
 
     static final String TOLD = "council.vote-phoned";

@@ -15,7 +15,7 @@ import org.hito.platform.Permission;
         api = "DELETE /api/sessions/{id}/papers/{paper}",
         operation = "agenda_remove",
         notice = "council.agenda.paper-removed")
-public class RemoveAgendaDocument
+class RemoveAgendaDocument
         implements ButtonCommand<RemoveAgendaDocument.Attachment, SessionId>, SubjectLoader<RemoveAgendaDocument.Attachment> {
 
     public record Attachment(PointContext at, AgendaDocument paper) {}

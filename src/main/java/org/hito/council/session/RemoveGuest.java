@@ -16,7 +16,7 @@ import org.hito.platform.Permission;
         api = "DELETE /api/sessions/{id}/guests/{guest}",
         operation = "attendant_takeBack",
         notice = "council.guest.removed")
-public class RemoveGuest
+class RemoveGuest
         implements ButtonCommand<RemoveGuest.Invitation, SessionId>, SubjectLoader<RemoveGuest.Invitation> {
 
     public record Invitation(PointContext at, Guest guest) {}

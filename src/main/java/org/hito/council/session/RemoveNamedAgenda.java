@@ -21,7 +21,7 @@ import org.springframework.http.HttpStatus;
         status = HttpStatus.NO_CONTENT,
         notice = "council.agendas.removed")
 @Irreversible("confirm.remove-agenda")
-public class RemoveNamedAgenda
+class RemoveNamedAgenda
         implements ButtonCommand<RemoveNamedAgenda.Selection, None>, SubjectLoader<RemoveNamedAgenda.Selection> {
 
     /** @param agenda its id, which is looked up only after the permission check */

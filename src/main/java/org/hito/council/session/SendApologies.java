@@ -22,7 +22,7 @@ import org.springframework.core.annotation.Order;
         operation = "attendant_excuse",
         optionalBody = true,
         may = "apologies")
-public class SendApologies implements InputCommand<SessionContext, GuestOrApologyRequest, None> {
+class SendApologies implements InputCommand<SessionContext, GuestOrApologyRequest, None> {
 
     private final SessionAuditWriter auditLog;
     private final GuestsAndApologies guestsAndApologies;

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param others unknown keys, which are rejected
  */
 @Schema(name = "SentOfficers")
-public record SessionOfficersRequest(
+record SessionOfficersRequest(
         @Nullable String chair,
         @Nullable String secretary,
         @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)

@@ -19,7 +19,7 @@ import org.springframework.transaction.annotation.Transactional;
 
 /** Keeps the seats and officers of sessions in step with the body's seats and with the accounts. */
 @Component
-public class SessionRoll {
+class SessionRoll {
 
     private final SessionTable table;
     private final SessionWriter writer;

@@ -21,7 +21,7 @@ import tools.jackson.databind.JsonNode;
  * Evaluates the four readiness points of Q12 and the four factors of Q2. They are counted from the dossier and weighed by a
  * decision table.
  */
-public final class PhaseReadiness {
+final class PhaseReadiness {
 
     public static final String DECISION = "phase-readiness";
 

@@ -19,7 +19,7 @@ import org.springframework.stereotype.Component;
  * direct it; any other council member may, but then no longer votes on it.
  */
 @Component
-public class DirectorSeatConflicts {
+class DirectorSeatConflicts {
 
     private final Bodies bodies;
 

@@ -22,7 +22,7 @@ import org.springframework.transaction.support.TransactionTemplate;
         may = "end-stand-in",
         errors = CommandRoute.Errors.NONE)
 @Irreversible("confirm.end-stand-in")
-public class EndActingDirector implements InputCommand<DirectedInitiative, ReasonRequest, DirectedInitiative> {
+class EndActingDirector implements InputCommand<DirectedInitiative, ReasonRequest, DirectedInitiative> {
 
     private final DirectorChangeAccess directorChangeAccess;
     private final HandOverInitiative handOverInitiative;

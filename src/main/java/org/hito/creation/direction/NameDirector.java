@@ -41,7 +41,7 @@ import org.springframework.ui.Model;
         may = "name")
 @CommandForm(title = "creation.direction.new", lead = "creation.direction.new.lead", branching = true)
 @Irreversible(value = "confirm.name-successor", field = "kind", option = "SUCCESSOR")
-public class NameDirector implements FormCommand<DirectedInitiative, DirectedInitiative> {
+class NameDirector implements FormCommand<DirectedInitiative, DirectedInitiative> {
 
     private final DirectorChangeAccess directorChangeAccess;
     private final DirectorSeatConflicts seats;

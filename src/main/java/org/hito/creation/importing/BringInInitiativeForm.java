@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * The form for importing an existing initiative: its registration data, past milestones, participants, commitments, funding
  * and plan.
  */
-public record BringInInitiativeForm(
+record BringInInitiativeForm(
         Standing phase,
         String name,
         String opportunity,

@@ -5,4 +5,4 @@ import org.hito.initiative.Phase;
 import org.jspecify.annotations.Nullable;
 
 /** The form that attaches the minutes of a milestone decided before the import. */
-public record RecordMinutesForm(Phase milestone, String decidedBy, String minutes, @Nullable List<String> files) {}
+record RecordMinutesForm(Phase milestone, String decidedBy, String minutes, @Nullable List<String> files) {}

@@ -36,7 +36,7 @@ import org.springframework.transaction.annotation.Transactional;
  * matters without a dossier.
  */
 @Component
-public class MilestoneDecisionListener {
+class MilestoneDecisionListener {
 
     private final Initiatives initiatives;
     private final FrozenDossiers frozen;

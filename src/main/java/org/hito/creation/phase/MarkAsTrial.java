@@ -25,7 +25,7 @@ import org.hito.workflow.task.InAppNotifications;
         operation = "initiative_markAsTrial",
         notice = "initiative.trial.done")
 @Irreversible("confirm.mark-as-trial")
-public class MarkAsTrial implements InputCommand<Initiative, ReasonRequest, None> {
+class MarkAsTrial implements InputCommand<Initiative, ReasonRequest, None> {
 
     private final Exclusions exclusions;
     private final InitiativeAccess access;

@@ -19,7 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Registers an initiative and starts its lifecycle process, which creates the first task of the mobilisation phase. */
 @Component
-public class RegisterInitiative {
+class RegisterInitiative {
 
     private final Initiatives initiatives;
     private final Registrations registrations;

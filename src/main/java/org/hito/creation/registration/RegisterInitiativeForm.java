@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The form for registering an initiative. */
-public record RegisterInitiativeForm(
+record RegisterInitiativeForm(
         String name,
         String opportunity,
         String economicActivity,

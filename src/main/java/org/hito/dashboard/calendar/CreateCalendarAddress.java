@@ -19,7 +19,7 @@ import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
         operation = "calendar_make",
         status = HttpStatus.CREATED,
         back = "/calendar")
-public class CreateCalendarAddress implements ButtonCommand<None, CreateCalendarAddress.MadeAddress> {
+class CreateCalendarAddress implements ButtonCommand<None, CreateCalendarAddress.MadeAddress> {
 
     /** @param address shown only once */
     public record MadeAddress(@Secret String address) {}

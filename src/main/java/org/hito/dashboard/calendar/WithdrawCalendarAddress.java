@@ -19,7 +19,7 @@ import org.springframework.http.HttpStatus;
         notice = "portfolio.calendar.withdrawn",
         back = "/calendar")
 @Irreversible("confirm.disable-link")
-public class WithdrawCalendarAddress implements ButtonCommand<None, None> {
+class WithdrawCalendarAddress implements ButtonCommand<None, None> {
 
     private final CalendarFeedTokens addresses;
 

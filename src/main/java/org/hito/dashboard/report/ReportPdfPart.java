@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param status null unless the part is about one initiative
  * @param remark says why headline numbers are missing
  */
-public record ReportPdfPart(
+record ReportPdfPart(
         String name,
         ReportTable.@Nullable Cell status,
         String note,

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
         notice = "accounting.imported",
         errors = CommandRoute.Errors.ALL,
         transactional = false)
-public class ConfirmAccountingImport
+class ConfirmAccountingImport
         implements InputCommand<Upload, ConfirmAccountingImport.SeenPreview, AccountingReport>, SubjectLoader<Upload> {
 
     /** @param digest of the preview. If it is sent and the new rows or their doubts have changed since, nothing is recorded */

@@ -9,7 +9,7 @@ import org.springframework.http.HttpStatus;
  * Thrown if an expense exceeds what was received of a contribution, or a receipt in kind exceeds the pledge. Reports the
  * remaining amount.
  */
-public class ContributionExceeded extends ProblemException {
+class ContributionExceeded extends ProblemException {
 
     private static final String PROMISED = "beyond-promised";
 

@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The form data for recording a receipt or an expense. */
-public record MovementForm(
+record MovementForm(
         LocalDate day,
         BigDecimal amount,
         String concept,

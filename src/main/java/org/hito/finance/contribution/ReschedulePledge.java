@@ -21,7 +21,7 @@ import org.springframework.core.annotation.Order;
         may = "reschedule",
         errors = CommandRoute.Errors.ALL,
         notice = "funding.rescheduled")
-public class ReschedulePledge implements InputCommand<Contribution, ReschedulePledge.NewDueDate, Contribution> {
+class ReschedulePledge implements InputCommand<Contribution, ReschedulePledge.NewDueDate, Contribution> {
 
     /** @param due today or later */
     public record NewDueDate(@Nullable String due, @Nullable String grounds) {}

@@ -27,7 +27,7 @@ import org.springframework.core.annotation.Order;
         errors = CommandRoute.Errors.ALL,
         notice = "funding.written-off")
 @Irreversible("confirm.write-off-pledge")
-public class WriteOffPledge implements InputCommand<Contribution, WriteOffPledge.PledgeWriteOff, Contribution> {
+class WriteOffPledge implements InputCommand<Contribution, WriteOffPledge.PledgeWriteOff, Contribution> {
 
     /** @param amount all that is outstanding, if it is absent */
     public record PledgeWriteOff(@Nullable BigDecimal amount, @Nullable String grounds) {}

@@ -35,7 +35,7 @@ import tools.jackson.databind.node.ObjectNode;
         may = "correct",
         notice = "charge.corrected")
 @CommandForm(title = "charge.correct")
-public class CorrectCharge implements FormCommand<Charge, Charge>, Edit<Charge> {
+class CorrectCharge implements FormCommand<Charge, Charge>, Edit<Charge> {
 
     private final ChargeList charges;
     private final ChargeChangeTable changes;

@@ -6,7 +6,7 @@ import org.hito.platform.ProblemException;
 import org.springframework.http.HttpStatus;
 
 /** Thrown if a payment exceeds what the firm owes. Reports the remaining amount. */
-public class PaymentExceedsAmountDue extends ProblemException {
+class PaymentExceedsAmountDue extends ProblemException {
 
     private final transient BigDecimal left;
     private final String currency;

@@ -6,4 +6,4 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The form data for recording a firm's payment. */
-public record RecordPaymentForm(LocalDate day, BigDecimal amount, List<String> evidence, @Nullable String grounds) {}
+record RecordPaymentForm(LocalDate day, BigDecimal amount, List<String> evidence, @Nullable String grounds) {}

@@ -27,7 +27,7 @@ import org.springframework.transaction.annotation.Transactional;
         notice = "charge.written-off")
 @CommandForm(title = "charge.write-off")
 @Irreversible("confirm.write-off")
-public class WriteOffCharge implements FormCommand<Charge, None> {
+class WriteOffCharge implements FormCommand<Charge, None> {
 
     private final ChargeChangeTable changes;
     private final ChargeAuditWriter auditLog;

@@ -32,7 +32,7 @@ import org.hito.spreadsheet.upload.UploadStore;
         page = "/attendance-imports/{id}/confirm",
         notice = "attendance.imported",
         errors = CommandRoute.Errors.ALL)
-public class ConfirmAttendance implements ButtonCommand<Upload, ConfirmAttendance.ImportedAttendance> {
+class ConfirmAttendance implements ButtonCommand<Upload, ConfirmAttendance.ImportedAttendance> {
 
     /**
      * @param present the firms that were marked as present

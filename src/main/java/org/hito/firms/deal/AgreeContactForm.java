@@ -6,4 +6,4 @@ package org.hito.firms.deal;
  * @param firm the id of a firm at the event
  * @param other the other party's name
  */
-public record AgreeContactForm(String firm, String other, String agreed) {}
+record AgreeContactForm(String firm, String other, String agreed) {}

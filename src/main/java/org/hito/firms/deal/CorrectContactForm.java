@@ -3,7 +3,7 @@ package org.hito.firms.deal;
 import org.jspecify.annotations.Nullable;
 
 /** The corrected values of an agreed contact. For a removal, everything except the action and the reason is null. */
-public record CorrectContactForm(
+record CorrectContactForm(
         CorrectResult.Action action,
         @Nullable String firm,
         @Nullable String other,

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param buyer also null, like {@code what}, if the firm did not name the buyer
  */
-public record CorrectDealForm(
+record CorrectDealForm(
         CorrectResult.Action action,
         @Nullable String seller,
         @Nullable String buyer,

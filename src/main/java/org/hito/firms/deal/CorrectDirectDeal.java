@@ -31,7 +31,7 @@ import org.hito.workflow.task.FormPrefill;
         notice = "deals.corrected")
 @CommandForm(title = "encounter.correct-deal", branching = true)
 @Irreversible(value = "confirm.remove-deal", field = "action", option = "REMOVE")
-public class CorrectDirectDeal implements FormCommand<Deal, Deal>, SubjectLoader<Deal>, Edit<Deal> {
+class CorrectDirectDeal implements FormCommand<Deal, Deal>, SubjectLoader<Deal>, Edit<Deal> {
 
     private static final String NOT_FOUND = "problem.direct-deal-not-found";
 

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param <T> the type of result
  * @param <F> its form
  */
-public abstract class CorrectResult<T, F extends CorrectResult.Correction>
+abstract class CorrectResult<T, F extends CorrectResult.Correction>
         implements FormCommand<CorrectResult.Recorded<T>, FirmEventChange>,
                 SubjectLoader<CorrectResult.Recorded<T>>,
                 Edit<CorrectResult.Recorded<T>> {

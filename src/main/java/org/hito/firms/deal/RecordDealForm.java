@@ -9,5 +9,5 @@ import java.time.LocalDate;
  * @param seller the id of a firm at the event
  * @param buyer the buyer's name
  */
-public record RecordDealForm(
+record RecordDealForm(
         String seller, String buyer, String what, BigDecimal amount, String currency, LocalDate day) {}

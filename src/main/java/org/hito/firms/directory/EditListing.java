@@ -17,7 +17,7 @@ import org.hito.workflow.task.FormPrefill;
         page = "/listings/{id}/edit",
         notice = "listing.published")
 @CommandForm(title = "listing.edit")
-public class EditListing implements FormCommand<Listing, Listing>, Edit<Listing> {
+class EditListing implements FormCommand<Listing, Listing>, Edit<Listing> {
 
     private final ListingTable table;
     private final TeamAccess team;

@@ -17,7 +17,7 @@ import org.hito.platform.StateConflict;
         page = "/firm/initiatives/{id}/listing/withdraw",
         notice = "listing.withdrawn")
 @Irreversible("confirm.withdraw-listing")
-public class WithdrawOwnListing implements ButtonCommand<Participant, Listing> {
+class WithdrawOwnListing implements ButtonCommand<Participant, Listing> {
 
     private final ListingTable table;
 

@@ -1,4 +1,4 @@
 package org.hito.firms.event;
 
 /** The reason for calling off a firm event. The firms see it too. */
-public record CallOffEncounterForm(String grounds) {}
+record CallOffEncounterForm(String grounds) {}

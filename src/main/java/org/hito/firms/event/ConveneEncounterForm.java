@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param lastDay null for a one-day event
  * @param firms the ids of the invited firms, unless all are invited
  */
-public record ConveneEncounterForm(
+record ConveneEncounterForm(
         EncounterKind kind,
         String name,
         String purpose,

@@ -3,4 +3,4 @@ package org.hito.firms.event;
 import java.util.List;
 
 /** @param firms the ids of the firms to invite */
-public record InviteFirmsForm(List<String> firms) {}
+record InviteFirmsForm(List<String> firms) {}

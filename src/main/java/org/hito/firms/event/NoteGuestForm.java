@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param who who attends for the firm
  * @param grounds the reason for the removal
  */
-public record NoteGuestForm(
+record NoteGuestForm(
         UUID firm, GuestUpdate said, @Nullable String who, @Nullable String wish, @Nullable String grounds) {
 
     /** The first constant is the positive choice. */

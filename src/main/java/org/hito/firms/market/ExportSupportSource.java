@@ -7,7 +7,7 @@ import java.util.UUID;
  * Lists an initiative's activities of one kind, such as services, that a user can name as having helped a firm in a foreign
  * market.
  */
-public interface ExportSupportSource {
+interface ExportSupportSource {
 
     /** Such as {@code SERVICE}, with a text {@code ExportSupportSource.<KIND>}. */
     String kind();

@@ -4,7 +4,7 @@ import java.time.LocalDate;
 import org.jspecify.annotations.Nullable;
 
 /** The form data for answering a need. */
-public record AnswerNeedForm(
+record AnswerNeedForm(
         AnswerKind answer,
         @Nullable String service,
         @Nullable String project,

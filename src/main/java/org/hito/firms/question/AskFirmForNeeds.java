@@ -19,7 +19,7 @@ import org.springframework.http.HttpStatus;
         status = HttpStatus.CREATED,
         back = "/initiatives/{id}/needs",
         errors = CommandRoute.Errors.NONE)
-public class AskFirmForNeeds implements InputCommand<Initiative, AskFirmForNeedsRequest, FirmQuestion> {
+class AskFirmForNeeds implements InputCommand<Initiative, AskFirmForNeedsRequest, FirmQuestion> {
 
     private static final int MAX_ID_LENGTH = 100;
 

@@ -13,6 +13,6 @@ import org.jspecify.annotations.Nullable;
  * @param others unknown JSON keys
  */
 @Schema(name = "SentFirm")
-public record AskFirmForNeedsRequest(
+record AskFirmForNeedsRequest(
         @Nullable String firm, @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
         implements ExtraKeys {}

@@ -29,7 +29,7 @@ import org.springframework.http.HttpStatus;
         status = HttpStatus.NO_CONTENT,
         notice = "business.asked.withdrawn")
 @Irreversible("confirm.disable-link")
-public class WithdrawFirmQuestion
+class WithdrawFirmQuestion
         implements ButtonCommand<WithdrawFirmQuestion.Reference, None>, SubjectLoader<WithdrawFirmQuestion.Reference> {
 
     private static final String NOT_FOUND = "problem.question-not-found";

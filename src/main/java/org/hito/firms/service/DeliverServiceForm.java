@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param payBy the due date of a paid service, if one was agreed
  */
-public record DeliverServiceForm(
+record DeliverServiceForm(
         String service,
         String firm,
         LocalDate day,

@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 import org.jspecify.annotations.Nullable;
 
 /** The form data for registering a service. */
-public record RegisterServiceForm(
+record RegisterServiceForm(
         String initiative,
         String name,
         ServiceLine line,

@@ -44,7 +44,7 @@ import org.springframework.transaction.annotation.Transactional;
         status = HttpStatus.CREATED,
         notice = "delivery.override.asked",
         errors = CommandRoute.Errors.NONE)
-public class RequestOverride implements InputCommand<ClusterService, ServiceOverrideRequest, ServiceOverride> {
+class RequestOverride implements InputCommand<ClusterService, ServiceOverrideRequest, ServiceOverride> {
 
     private static final List<String> TEAM = List.of("director", "professional");
 

@@ -21,7 +21,7 @@ import org.hito.platform.StateConflict;
         notice = "delivery.retired",
         errors = CommandRoute.Errors.NONE)
 @Irreversible("confirm.retire-service")
-public class RetireService implements InputCommand<ClusterService, ReasonRequest, None> {
+class RetireService implements InputCommand<ClusterService, ReasonRequest, None> {
 
     private final ServiceTable table;
     private final TeamAccess team;

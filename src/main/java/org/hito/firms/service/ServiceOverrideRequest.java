@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param others unknown JSON keys
  */
 @Schema(name = "SentOverride")
-public record ServiceOverrideRequest(
+record ServiceOverrideRequest(
         @Nullable String firm,
         @Nullable String grounds,
         @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
         operation = "community_decide",
         notice = "community.changed")
 @ETagSource("/api/community")
-public class ChangeCommunitySetting
+class ChangeCommunitySetting
         implements InputCommand<String, ChangeCommunitySetting.SettingRequest, CommunitySettingQueries.SettingView>,
                 SubjectLoader<String>,
                 Versioned<String> {

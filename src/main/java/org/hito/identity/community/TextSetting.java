@@ -6,7 +6,7 @@ import org.hito.platform.BadInput;
 import org.hito.platform.InvisibleCharacters;
 
 /** A community setting that is typed in rather than chosen from a list. */
-public record TextSetting(String name, Part part, Kind kind, String configured, UnaryOperator<String> reader)
+record TextSetting(String name, Part part, Kind kind, String configured, UnaryOperator<String> reader)
         implements CommunitySetting {
 
     /** One line of text. */

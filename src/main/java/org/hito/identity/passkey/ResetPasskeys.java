@@ -25,7 +25,7 @@ import org.springframework.http.HttpStatus;
         status = HttpStatus.NO_CONTENT,
         notice = "identity.passkeys.taken")
 @Irreversible("confirm.reset-passkeys")
-public class ResetPasskeys implements ButtonCommand<PersonId, None> {
+class ResetPasskeys implements ButtonCommand<PersonId, None> {
 
     private final PasskeyTable table;
     private final People people;

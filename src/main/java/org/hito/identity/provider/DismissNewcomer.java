@@ -18,7 +18,7 @@ import org.springframework.http.HttpStatus;
         page = "/newcomers/{id:uuid}/dismiss",
         operation = "newcomers_dismissNewcomer",
         status = HttpStatus.NO_CONTENT)
-public class DismissNewcomer implements ButtonCommand<UUID, None>, SubjectLoader<UUID> {
+class DismissNewcomer implements ButtonCommand<UUID, None>, SubjectLoader<UUID> {
 
     private final Newcomers newcomers;
     private final People people;

@@ -31,7 +31,7 @@ import org.springframework.http.HttpStatus;
         notice = "identity.elsewhere.left")
 @OpenToFirms
 @Irreversible("confirm.unlink-account")
-public class UnlinkAccount implements ButtonCommand<UUID, None>, SubjectLoader<UUID> {
+class UnlinkAccount implements ButtonCommand<UUID, None>, SubjectLoader<UUID> {
 
     private final LinkedAccountTable accounts;
     private final IdentityProviders identityProviders;

@@ -19,7 +19,7 @@ import org.springframework.http.HttpStatus;
         notice = "webhooks.deleted",
         back = "/webhooks")
 @Irreversible("confirm.delete-webhook")
-public class DeleteWebhook implements ButtonCommand<Webhook, None> {
+class DeleteWebhook implements ButtonCommand<Webhook, None> {
 
     private final Webhooks webhooks;
     private final WebhookTable table;

@@ -14,7 +14,7 @@ import org.hito.platform.StateConflict;
         page = "/webhooks/{id}/pause",
         may = "pause",
         notice = "webhooks.paused")
-public class PauseWebhook implements ButtonCommand<Webhook, None> {
+class PauseWebhook implements ButtonCommand<Webhook, None> {
 
     private final Webhooks webhooks;
     private final WebhookTable table;

@@ -15,7 +15,7 @@ import org.hito.platform.Permission;
         summary = "Send one delivery of a webhook again",
         page = "/webhooks/{id}/deliveries/{delivery}/redeliver",
         notice = "webhooks.redelivered")
-public class RedeliverEvent
+class RedeliverEvent
         implements ButtonCommand<RedeliverEvent.Subject, WebhookDelivery>, SubjectLoader<RedeliverEvent.Subject> {
 
     private static final String NOT_FOUND = "problem.webhook-delivery-not-found";

@@ -13,7 +13,7 @@ import org.hito.platform.Permission;
         page = "/webhooks/{id}/redeliver",
         may = "redeliver",
         notice = "webhooks.redelivered")
-public class RedeliverFailedEvents implements ButtonCommand<Webhook, None> {
+class RedeliverFailedEvents implements ButtonCommand<Webhook, None> {
 
     private final Webhooks webhooks;
     private final WebhookDeliveryTable deliveries;

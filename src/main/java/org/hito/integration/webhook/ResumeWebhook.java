@@ -14,7 +14,7 @@ import org.hito.platform.StateConflict;
         page = "/webhooks/{id}/resume",
         may = "resume",
         notice = "webhooks.resumed")
-public class ResumeWebhook implements ButtonCommand<Webhook, None> {
+class ResumeWebhook implements ButtonCommand<Webhook, None> {
 
     private final Webhooks webhooks;
     private final WebhookTable table;

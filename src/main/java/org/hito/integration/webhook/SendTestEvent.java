@@ -18,7 +18,7 @@ import org.springframework.transaction.support.TransactionTemplate;
         may = "test",
         notice = "webhooks.test.delivered",
         transactional = false)
-public class SendTestEvent implements ButtonCommand<Webhook, WebhookDelivery> {
+class SendTestEvent implements ButtonCommand<Webhook, WebhookDelivery> {
 
     private final Webhooks webhooks;
     private final WebhookMessages messages;

@@ -27,7 +27,7 @@ import org.hito.platform.StateConflict;
         errors = CommandRoute.Errors.ALL,
         notice = "model-vote.submitted")
 @Irreversible("confirm.submit-model-release")
-public class SubmitRelease implements InputCommand<ModelRelease, ReasonRequest, SubmitRelease.SubmittedRelease> {
+class SubmitRelease implements InputCommand<ModelRelease, ReasonRequest, SubmitRelease.SubmittedRelease> {
 
     /** @param round the id of the written vote */
     public record SubmittedRelease(UUID id, ReleaseStatus status, String hash, UUID round) {}

@@ -27,7 +27,7 @@ import org.hito.platform.StateConflict;
         errors = CommandRoute.Errors.ALL,
         notice = "model-vote.withdrawn")
 @Irreversible("confirm.withdraw-model-release")
-public class WithdrawRelease
+class WithdrawRelease
         implements InputCommand<ModelRelease, ReasonRequest, ModelRelease>, SubjectLoader<ModelRelease> {
 
     private final ModelReleases releases;

@@ -16,7 +16,7 @@ import org.hito.platform.Permission;
         back = "/model-releases",
         notice = "model-release.discarded")
 @Irreversible("confirm.discard-model-release")
-public class DiscardRelease implements ButtonCommand<ModelRelease, ModelRelease> {
+class DiscardRelease implements ButtonCommand<ModelRelease, ModelRelease> {
 
     private final ModelReleases releases;
     private final People people;

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
         errors = CommandRoute.Errors.ALL,
         notice = "model-release.file-removed")
 @Irreversible("confirm.remove-model-release-file")
-public class RemoveReleaseFile implements InputCommand<ModelRelease, RemoveReleaseFile.FileToRemove, ModelRelease> {
+class RemoveReleaseFile implements InputCommand<ModelRelease, RemoveReleaseFile.FileToRemove, ModelRelease> {
 
     /** @param revision the revision of the draft that the caller has seen; the default is the current one */
     public record FileToRemove(@Nullable String name, @Nullable Integer revision) {}

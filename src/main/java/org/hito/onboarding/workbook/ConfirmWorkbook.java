@@ -25,7 +25,7 @@ import org.springframework.transaction.support.TransactionTemplate;
         notice = "past.imported",
         errors = CommandRoute.Errors.ALL,
         transactional = false)
-public class ConfirmWorkbook implements ButtonCommand<Upload, WorkbookImports.ImportedWorkbook>, SubjectLoader<Upload> {
+class ConfirmWorkbook implements ButtonCommand<Upload, WorkbookImports.ImportedWorkbook>, SubjectLoader<Upload> {
 
     private final InitiativeImporter importer;
     private final WorkbookImports workbooks;

@@ -29,7 +29,7 @@ import org.hito.workflow.task.FormPrefill;
         operation = "agreement_record",
         back = "/initiatives/{id}/agreement")
 @CommandForm(title = "agreement.record")
-public class SignAgreement implements FormCommand<Initiative, None>, ApiView<Initiative, AgreementView> {
+class SignAgreement implements FormCommand<Initiative, None>, ApiView<Initiative, AgreementView> {
 
     private final ReadAgreement read;
     private final TeamAccess team;

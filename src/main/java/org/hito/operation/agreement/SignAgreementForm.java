@@ -6,5 +6,5 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** A signature on paper. */
-public record SignAgreementForm(
+record SignAgreementForm(
         UUID organisation, String signer, LocalDate signedOn, @Nullable List<String> evidence) {}

@@ -24,7 +24,7 @@ import org.hito.platform.Permission;
         page = "/initiatives/{id}/agreement/signatures/{organisation}",
         operation = "agreement_sign")
 @Irreversible("confirm.sign-agreement")
-public class SignWithAccount
+class SignWithAccount
         implements ButtonCommand<SignWithAccount.Member, SignWithAccount.Member>,
                 SubjectLoader<SignWithAccount.Member>,
                 ApiView<SignWithAccount.Member, AgreementView> {

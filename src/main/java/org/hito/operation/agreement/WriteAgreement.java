@@ -34,7 +34,7 @@ import tools.jackson.databind.json.JsonMapper;
         operation = "agreement_write",
         back = "/initiatives/{id}/agreement")
 @CommandForm(title = "agreement.write")
-public class WriteAgreement
+class WriteAgreement
         implements FormCommand<Initiative, None>, ApiView<Initiative, AgreementView>, Edit<Initiative> {
 
     private final AgreementTable agreementTable;

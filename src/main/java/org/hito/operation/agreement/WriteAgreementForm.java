@@ -1,4 +1,4 @@
 package org.hito.operation.agreement;
 
 /** The text of a new version of the members' agreement. */
-public record WriteAgreementForm(String text) {}
+record WriteAgreementForm(String text) {}

@@ -24,7 +24,7 @@ import tools.jackson.databind.node.ObjectNode;
         back = "/reports",
         notice = "report-comments.written")
 @CommandForm(title = "report-comments.write")
-public class WriteReportComment extends AddRecord<Initiative, ReportComment> {
+class WriteReportComment extends AddRecord<Initiative, ReportComment> {
 
     private final CommunityCalendar calendar;
 

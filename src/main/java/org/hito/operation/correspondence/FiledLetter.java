@@ -13,7 +13,7 @@ import org.hito.register.Listed;
  * @param files ids of documents
  * @param annulled filed by mistake; it keeps its number, so that the sequence has no gap
  */
-public record FiledLetter(
+record FiledLetter(
         @Audited("letter") UUID id,
         UUID initiative,
         @Audited("letterNumber") @Listed("number") String number,

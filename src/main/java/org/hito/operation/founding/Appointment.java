@@ -11,7 +11,7 @@ import java.util.UUID;
  * @param profile the person's qualifications, as the phase III design names them (Q29)
  * @param until the last day, inclusive
  */
-public record Appointment(
+record Appointment(
         UUID id,
         UUID initiative,
         UUID person,

@@ -11,7 +11,7 @@ import org.springframework.stereotype.Component;
 
 /** Stores the appointments of directors. They are never changed; a later one supersedes an earlier one. */
 @Component
-public class Appointments {
+class Appointments {
 
     private static final Rows<Appointment> ROW = Rows.of(Appointment.class);
 

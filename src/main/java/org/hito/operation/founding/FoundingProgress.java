@@ -20,7 +20,7 @@ import org.springframework.stereotype.Component;
 
 /** Determines how much of an initiative's design exists. It reads the actual records, regardless of how they were created. */
 @Component
-public class FoundingProgress implements UnfoundedStructures {
+class FoundingProgress implements UnfoundedStructures {
 
     private final Initiatives initiatives;
     private final Bodies bodies;

@@ -25,7 +25,7 @@ import org.springframework.transaction.annotation.Transactional;
 /** Opens a founding task for each designed structure that does not exist yet. */
 @Component
 @Transactional(propagation = Propagation.MANDATORY)
-public class OpenFoundings {
+class OpenFoundings {
 
     private final Foundings foundings;
     private final FoundingProgress soFar;

@@ -23,7 +23,7 @@ import org.hito.workflow.task.TaskOperations;
         page = "/initiatives/{id}/founding/{thing}",
         operation = "founding_takeUp",
         may = "take-up")
-public class ReopenFounding
+class ReopenFounding
         implements ButtonCommand<ReopenFounding.Subject, ReopenFounding.Subject>,
                 SubjectLoader<ReopenFounding.Subject>,
                 ApiView<ReopenFounding.Subject, FoundingView> {

@@ -13,7 +13,7 @@ import org.hito.platform.StateConflict;
         may = "restore",
         notice = "goal.restored",
         errors = CommandRoute.Errors.ALL)
-public class RestoreGoal implements ButtonCommand<Goal, Goal> {
+class RestoreGoal implements ButtonCommand<Goal, Goal> {
 
     private final Goals goals;
 

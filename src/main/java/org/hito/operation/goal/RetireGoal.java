@@ -13,7 +13,7 @@ import org.hito.platform.StateConflict;
         may = "retire",
         notice = "goal.retired",
         errors = CommandRoute.Errors.ALL)
-public class RetireGoal implements ButtonCommand<Goal, Goal> {
+class RetireGoal implements ButtonCommand<Goal, Goal> {
 
     private final Goals goals;
 

@@ -7,7 +7,7 @@ import org.hito.operation.plan.YearAction;
 import org.jspecify.annotations.Nullable;
 
 /** An action that is added to the running year. */
-public record AddActionForm(
+record AddActionForm(
         String name,
         StrategicAxis axis,
         String deliverable,

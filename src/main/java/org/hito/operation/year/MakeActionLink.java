@@ -16,7 +16,7 @@ import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
         api = "POST /api/initiatives/{id}/years/{year:number}/actions/{action}/link",
         operation = "actionLink_make",
         status = HttpStatus.CREATED)
-public class MakeActionLink implements ButtonCommand<PlannedAction, MakeActionLink.MadeLink> {
+class MakeActionLink implements ButtonCommand<PlannedAction, MakeActionLink.MadeLink> {
 
     /** @param address shown only this once */
     public record MadeLink(@Secret String address) {}

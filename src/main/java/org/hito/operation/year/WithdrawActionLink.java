@@ -17,7 +17,7 @@ import org.springframework.http.HttpStatus;
         status = HttpStatus.NO_CONTENT,
         notice = "operation.link.withdrawn")
 @Irreversible("confirm.disable-link")
-public class WithdrawActionLink implements ButtonCommand<PlannedAction, None> {
+class WithdrawActionLink implements ButtonCommand<PlannedAction, None> {
 
     private final ActionAccess access;
     private final ActionLinks links;

@@ -15,7 +15,7 @@ import org.hito.platform.StateConflict;
         operation = "contact_end",
         notice = "actor.contact.access-ended")
 @Irreversible("confirm.end-access")
-public class EndContactAccess implements ButtonCommand<Contact, Contact> {
+class EndContactAccess implements ButtonCommand<Contact, Contact> {
 
     private final InviteContact invite;
     private final ContactAccounts accounts;

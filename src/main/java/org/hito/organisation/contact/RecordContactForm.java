@@ -4,7 +4,7 @@ import java.time.LocalDate;
 import org.jspecify.annotations.Nullable;
 
 /** The form that records a contact and their consent. */
-public record RecordContactForm(
+record RecordContactForm(
         String name,
         @Nullable String position,
         String mail,

@@ -16,7 +16,7 @@ import org.hito.platform.StateConflict;
         operation = "contact_withdraw",
         notice = "actor.contact.withdrawn")
 @Irreversible("confirm.withdraw-consent")
-public class WithdrawConsent implements ButtonCommand<Contact, Contact> {
+class WithdrawConsent implements ButtonCommand<Contact, Contact> {
 
     private final ContactTable table;
     private final Contacts contacts;

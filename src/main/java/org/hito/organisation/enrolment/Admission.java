@@ -28,7 +28,7 @@ import org.springframework.transaction.annotation.Transactional;
  * reasons.
  */
 @Component
-public class Admission {
+class Admission {
 
     private final EnrolmentTable enrolments;
     private final AdmissionTable table;

@@ -9,7 +9,7 @@ import org.springframework.stereotype.Component;
 
 /** Finds firms in the directory that could be proposed for an initiative. */
 @Component
-public class EnrolmentCandidates {
+class EnrolmentCandidates {
 
     private final JdbcClient jdbc;
     private final Organisations organisations;

@@ -11,7 +11,7 @@ import org.springframework.http.HttpStatus;
  * Thrown if something reserved for participants is requested for a firm that is not one. It lists the failed rules or
  * missing data.
  */
-public class FirmNotAdmitted extends ProblemException {
+class FirmNotAdmitted extends ProblemException {
 
     private final transient List<String> reasons;
 

@@ -24,7 +24,7 @@ import org.hito.platform.StateConflict;
         may = "keep",
         notice = "actor.enrolment.kept",
         errors = CommandRoute.Errors.NONE)
-public class KeepFirm implements InputCommand<Enrolment, ReasonRequest, None> {
+class KeepFirm implements InputCommand<Enrolment, ReasonRequest, None> {
 
     private final EnrolmentTable table;
     private final EnrolmentAuditWriter auditLog;

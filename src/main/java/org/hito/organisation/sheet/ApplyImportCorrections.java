@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
         notice = "actor.import.corrected",
         errors = CommandRoute.Errors.ALL)
 @Irreversible("confirm.apply-corrections")
-public class ApplyImportCorrections
+class ApplyImportCorrections
         implements InputCommand<OrganisationImport, ApplyImportCorrections.CorrectionsRequest, OrganisationImport> {
 
     private static final Pattern FIELD = Pattern.compile(

@@ -21,7 +21,7 @@ import org.springframework.util.StringUtils;
         operation = "import_chooseEnrolment",
         notice = "actor.import.enrolment.chosen",
         errors = CommandRoute.Errors.ALL)
-public class ChooseEnrolment implements InputCommand<OrganisationImport, ChooseEnrolment.EnrolmentChoiceRequest, OrganisationImport> {
+class ChooseEnrolment implements InputCommand<OrganisationImport, ChooseEnrolment.EnrolmentChoiceRequest, OrganisationImport> {
 
     private static final int MAX_MUNICIPALITY = 80;
 

@@ -20,7 +20,7 @@ import org.springframework.http.HttpStatus;
         notice = "actor.import.discarded",
         back = "/actors/imports")
 @Irreversible("confirm.discard-import")
-public class DiscardImport implements ButtonCommand<OrganisationImport, None> {
+class DiscardImport implements ButtonCommand<OrganisationImport, None> {
 
     private final OrganisationImportTable imports;
     private final Organisations organisations;

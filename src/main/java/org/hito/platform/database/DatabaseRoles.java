@@ -4,7 +4,7 @@ package org.hito.platform.database;
  * The database roles: one owns the tables and runs migrations, the other is used by the application. Using one role for both
  * weakens the protection of the audit log.
  */
-public record DatabaseRoles(String owner, String application) {
+record DatabaseRoles(String owner, String application) {
 
     public boolean separate() {
         return !owner.equals(application);

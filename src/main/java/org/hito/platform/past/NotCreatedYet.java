@@ -5,7 +5,7 @@ import java.util.Map;
 import org.hito.platform.NotFound;
 
 /** Thrown if a record that the user may see today did not exist yet on the requested as-of date. */
-public final class NotCreatedYet extends NotFound {
+final class NotCreatedYet extends NotFound {
 
     private final String since;
 

@@ -18,7 +18,7 @@ import org.thymeleaf.spring6.context.SpringContextUtils;
  * A Thymeleaf post-processor that adds the context path and the current as-of date to a page's links. The template engine
  * creates one for each page.
  */
-public class LinkRewriter extends AbstractTemplateHandler {
+class LinkRewriter extends AbstractTemplateHandler {
 
     private static final List<String> LINKS = List.of(
             "href",

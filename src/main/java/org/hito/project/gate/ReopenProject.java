@@ -35,7 +35,7 @@ import org.hito.workflow.engine.Processes;
         page = "/projects/{id}/reopen",
         may = "reopen",
         notice = "project.reopened")
-public class ReopenProject
+class ReopenProject
         implements InputCommand<Project, ReasonRequest, None>, SubjectLoader<Project>, ApiView<Project, ProjectView> {
 
     private final Projects projects;

@@ -22,7 +22,7 @@ import org.hito.project.register.WorkingGroups;
         notice = "project.group.closed",
         errors = CommandRoute.Errors.NONE)
 @Irreversible("confirm.close-group")
-public class CloseWorkingGroup implements InputCommand<WorkingGroup, ReasonRequest, None> {
+class CloseWorkingGroup implements InputCommand<WorkingGroup, ReasonRequest, None> {
 
     private final ProjectAccess access;
     private final WorkingGroups groups;

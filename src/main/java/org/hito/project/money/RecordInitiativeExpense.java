@@ -42,7 +42,7 @@ import tools.jackson.databind.node.ObjectNode;
         status = HttpStatus.CREATED,
         notice = "project.spent")
 @CommandForm(title = "quick.expense", branching = true)
-public class RecordInitiativeExpense implements FormCommand<Initiative, RecordInitiativeExpense.RecordedExpense> {
+class RecordInitiativeExpense implements FormCommand<Initiative, RecordInitiativeExpense.RecordedExpense> {
 
     /** An expense with the contribution and the project that it was charged to. At least one of them is set. */
     public record RecordedExpense(

@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** @param purpose null unless the source is a project */
-public record RecordInitiativeExpenseForm(
+record RecordInitiativeExpenseForm(
         String source,
         BigDecimal amount,
         LocalDate day,

@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The form data of a project expense. */
-public record RecordSpendingForm(
+record RecordSpendingForm(
         BigDecimal amount,
         LocalDate spentOn,
         String concept,

@@ -6,7 +6,7 @@ import org.hito.platform.ProblemException;
 import org.springframework.http.HttpStatus;
 
 /** Thrown when an expense exceeds the money that the gates have released. It reports the amount left. */
-public class ReleasedMoneyExceeded extends ProblemException {
+class ReleasedMoneyExceeded extends ProblemException {
 
     private final transient BigDecimal left;
 

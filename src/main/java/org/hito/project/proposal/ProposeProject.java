@@ -21,7 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Creates a project and starts its process, which takes it to the first gate. */
 @Component
-public class ProposeProject {
+class ProposeProject {
 
     private final Projects projects;
     private final WorkingGroups groups;

@@ -6,7 +6,7 @@ import org.hito.command.Target;
 import org.springframework.stereotype.Component;
 
 /** The subject of commands on another community. It is looked up only after the permission check. */
-public record NeighbourId(UUID id) {
+record NeighbourId(UUID id) {
 
     @Component
     static class Loader implements SubjectLoader<NeighbourId> {

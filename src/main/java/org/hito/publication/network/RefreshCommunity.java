@@ -12,7 +12,7 @@ import org.hito.platform.Permission;
         page = "/communities/{id}/read",
         operation = "network_read",
         transactional = false)
-public class RefreshCommunity implements ButtonCommand<NeighbourId, Neighbour> {
+class RefreshCommunity implements ButtonCommand<NeighbourId, Neighbour> {
 
     private final Neighbours neighbours;
 

@@ -15,7 +15,7 @@ import org.springframework.http.HttpStatus;
         operation = "network_remove",
         status = HttpStatus.NO_CONTENT,
         notice = "publication.network.removed")
-public class RemoveCommunity implements ButtonCommand<NeighbourId, None> {
+class RemoveCommunity implements ButtonCommand<NeighbourId, None> {
 
     private final Neighbours neighbours;
 

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param figures the selected options of {@link MetricChoices}
  * @param organisations the names that may be published
  */
-public record PreparePublicationForm(
+record PreparePublicationForm(
         @Nullable String tagline,
         String about,
         String next,

@@ -7,7 +7,7 @@ import org.springframework.stereotype.Component;
 
 /** Loads the version of a public page that a command acts on. */
 @Component
-public class VersionLoader implements SubjectLoader<PageVersion> {
+class VersionLoader implements SubjectLoader<PageVersion> {
 
     private final PageVersions pageVersions;
     private final VersionTable table;

@@ -39,7 +39,7 @@ import org.springframework.transaction.annotation.Transactional;
         may = "withdraw",
         notice = "publication.withdrawn")
 @Irreversible("confirm.withdraw-page")
-public class WithdrawPage implements ButtonCommand<PageVersion, PageVersion> {
+class WithdrawPage implements ButtonCommand<PageVersion, PageVersion> {
 
     private static final String WITHDRAWN = "publication.version-withdrawn";
 

@@ -34,7 +34,7 @@ import tools.jackson.databind.node.ObjectNode;
         status = HttpStatus.CREATED,
         notice = "results.measurements.noted")
 @CommandForm(title = "base.measure")
-public class MeasureBusinessBase implements FormCommand<RegisterExtract, Measurement> {
+class MeasureBusinessBase implements FormCommand<RegisterExtract, Measurement> {
 
     record MeasureBusinessBaseForm(BaseMetric metric, String indicator) {}
 

@@ -13,7 +13,7 @@ import org.hito.platform.Permission;
         page = "/extracts/{id}/withdraw",
         notice = "base.withdrawn")
 @Irreversible("confirm.withdraw-extract")
-public class WithdrawExtract implements ButtonCommand<RegisterExtract, RegisterExtract> {
+class WithdrawExtract implements ButtonCommand<RegisterExtract, RegisterExtract> {
 
     private final ExtractTable table;
     private final TeamAccess team;

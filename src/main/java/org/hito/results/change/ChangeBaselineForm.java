@@ -7,7 +7,7 @@ import org.hito.results.indicator.Baseline;
 import org.hito.results.indicator.Target;
 
 /** The form data for proposing a new baseline. */
-public record ChangeBaselineForm(
+record ChangeBaselineForm(
         BigDecimal baseline, LocalDate baselineDate, String baselineSource, String grounds, List<Target> targets) {
 
     Baseline read() {

@@ -4,7 +4,7 @@ import org.hito.results.indicator.ResultLevel;
 import org.jspecify.annotations.Nullable;
 
 /** The form data of an evaluation design, with separate parts for the initiative and its cluster. */
-public record DesignEvaluationForm(
+record DesignEvaluationForm(
         String initiativeWhat,
         String initiativeCriteria,
         String initiativeBaseline,

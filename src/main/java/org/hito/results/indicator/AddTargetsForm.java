@@ -3,4 +3,4 @@ package org.hito.results.indicator;
 import java.util.List;
 
 /** The form data for adding targets to an indicator. */
-public record AddTargetsForm(List<Target> targets) {}
+record AddTargetsForm(List<Target> targets) {}

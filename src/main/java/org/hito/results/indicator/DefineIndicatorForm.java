@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param responsible a username
  * @param known YES if the baseline is already known
  */
-public record DefineIndicatorForm(
+record DefineIndicatorForm(
         IndicatorSubject subject,
         String name,
         ResultArea area,

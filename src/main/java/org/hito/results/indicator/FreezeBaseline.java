@@ -24,7 +24,7 @@ import org.springframework.core.annotation.Order;
         notice = "results.baseline.noted")
 @CommandForm(title = "results.baseline", lead = "results.baseline.lead")
 @Irreversible("confirm.freeze-baseline")
-public class FreezeBaseline implements FormCommand<Indicator, None> {
+class FreezeBaseline implements FormCommand<Indicator, None> {
 
     private final IndicatorTable table;
     private final IndicatorAuditWriter auditLog;

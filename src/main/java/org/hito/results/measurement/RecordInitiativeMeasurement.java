@@ -34,7 +34,7 @@ import tools.jackson.databind.node.ObjectNode;
         status = HttpStatus.CREATED,
         notice = "results.measurements.noted")
 @CommandForm(title = "quick.measurement")
-public class RecordInitiativeMeasurement implements FormCommand<Initiative, Measurement> {
+class RecordInitiativeMeasurement implements FormCommand<Initiative, Measurement> {
 
     private static final String INDICATOR = "indicator";
 

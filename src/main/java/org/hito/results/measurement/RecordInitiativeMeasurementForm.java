@@ -7,5 +7,5 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** @param source null for the indicator's usual source */
-public record RecordInitiativeMeasurementForm(
+record RecordInitiativeMeasurementForm(
         UUID indicator, BigDecimal value, LocalDate day, @Nullable String source, @Nullable List<String> evidence) {}

@@ -30,7 +30,7 @@ import org.springframework.http.HttpStatus;
         status = HttpStatus.CREATED,
         notice = "statement.issue.done",
         errors = CommandRoute.Errors.ALL)
-public class IssueStatement implements InputCommand<Funder, StatementScope, IssuedStatement>, SubjectLoader<Funder> {
+class IssueStatement implements InputCommand<Funder, StatementScope, IssuedStatement>, SubjectLoader<Funder> {
 
     private final FunderStatements statements;
     private final StatementFiles files;

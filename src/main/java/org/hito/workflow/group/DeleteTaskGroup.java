@@ -21,7 +21,7 @@ import org.springframework.http.HttpStatus;
         back = "/task-groups",
         notice = "task-group.deleted")
 @Irreversible("confirm.delete-task-group")
-public class DeleteTaskGroup implements ButtonCommand<TaskGroup, None> {
+class DeleteTaskGroup implements ButtonCommand<TaskGroup, None> {
 
     private final TaskGroups groups;
     private final People people;

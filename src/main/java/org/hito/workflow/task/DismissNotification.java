@@ -17,7 +17,7 @@ import org.springframework.http.HttpStatus;
         api = "POST /api/notices/{id}/dismiss",
         operation = "notice_dismiss",
         status = HttpStatus.NO_CONTENT)
-public class DismissNotification implements ButtonCommand<UUID, None>, SubjectLoader<UUID> {
+class DismissNotification implements ButtonCommand<UUID, None>, SubjectLoader<UUID> {
 
     private final InAppNotifications inAppNotifications;
 

@@ -14,7 +14,7 @@ import org.springframework.http.HttpStatus;
         api = "DELETE /api/inbox/views/{id}",
         status = HttpStatus.NO_CONTENT,
         notice = "pending.view.deleted")
-public class DeleteView implements ButtonCommand<SavedView, None> {
+class DeleteView implements ButtonCommand<SavedView, None> {
 
     private final SavedViews views;
 

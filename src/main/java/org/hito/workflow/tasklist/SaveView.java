@@ -24,7 +24,7 @@ import org.springframework.http.HttpStatus;
         back = "/inbox",
         notice = "pending.view.saved",
         errors = CommandRoute.Errors.ALL)
-public class SaveView implements InputCommand<None, SaveView.SavedViewInput, SavedView> {
+class SaveView implements InputCommand<None, SaveView.SavedViewInput, SavedView> {
 
     private static final int MAX_NAME = 60;
     private static final int MAX_VIEWS = 20;

@@ -24,7 +24,7 @@ import tools.jackson.databind.node.ObjectNode;
         may = "edit",
         notice = "todo.edited")
 @CommandForm(title = "todo.edit")
-public class EditTodo implements FormCommand<Todo, Todo>, Edit<Todo> {
+class EditTodo implements FormCommand<Todo, Todo>, Edit<Todo> {
 
     private final Todos todos;
     private final TodoTable table;

@@ -3,4 +3,4 @@ package org.hito.assurance.finding.process;
 import org.jspecify.annotations.Nullable;
 
 /** The owner's answer to a finding. */
-public record AnswerFindingForm(@Nullable String finding, @Nullable String missing, String answer) {}
+record AnswerFindingForm(@Nullable String finding, @Nullable String missing, String answer) {}

@@ -3,4 +3,4 @@ package org.hito.council.advisory.process;
 import org.hito.council.advisory.Opinion;
 
 /** The form with an adviser's opinion. */
-public record GiveOpinionForm(Opinion opinion, String grounds) {}
+record GiveOpinionForm(Opinion opinion, String grounds) {}

@@ -1,4 +1,4 @@
 package org.hito.council.round.process;
 
 /** The form that explains what changed after a round had no eligible voters left. */
-public record CallAgainForm(String situation, String grounds, boolean membersNotified) {}
+record CallAgainForm(String situation, String grounds, boolean membersNotified) {}

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param keepAgenda saves the new items as the body's default agenda
  * @param agendaName saves them as a named agenda
  */
-public record ConveneSessionForm(
+record ConveneSessionForm(
         String body,
         @Nullable SessionType type,
         LocalDate date,

@@ -5,7 +5,7 @@ import org.hito.council.session.AttendanceChoice;
 import org.jspecify.annotations.Nullable;
 
 /** The attendance form, with one row per filled seat in seat order. */
-public record RecordAttendanceForm(List<Row> seats) {
+record RecordAttendanceForm(List<Row> seats) {
 
     public record Row(@Nullable String name, AttendanceChoice mode) {}
 }

@@ -33,7 +33,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Handles the attendance form, both in the task that begins a session and later, when members arrive or leave. */
 @Component
-public class RecordAttendanceHandler implements FormHandler<RecordAttendanceForm> {
+class RecordAttendanceHandler implements FormHandler<RecordAttendanceForm> {
 
     public static final String FORM = "record-attendance";
 

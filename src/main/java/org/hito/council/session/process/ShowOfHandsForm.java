@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param everybody the vote of all rows that are left empty, or null
  */
-public record ShowOfHandsForm(
+record ShowOfHandsForm(
         @Nullable String everybody,
         @Nullable List<Hand> hands,
         @Nullable String grounds,

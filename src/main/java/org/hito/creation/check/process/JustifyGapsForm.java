@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The form that justifies continuing despite the gaps that a check found. */
-public record JustifyGapsForm(List<Row> gaps, String grounds) {
+record JustifyGapsForm(List<Row> gaps, String grounds) {
 
     record Row(@Nullable String gap, String measure) {}
 }

@@ -3,4 +3,4 @@ package org.hito.creation.milestone.process;
 import org.jspecify.annotations.Nullable;
 
 /** The form in which the director answers a council that returned a reopened milestone. */
-public record AnswerLapseForm(@Nullable String condition, @Nullable String remarks, String answer) {}
+record AnswerLapseForm(@Nullable String condition, @Nullable String remarks, String answer) {}

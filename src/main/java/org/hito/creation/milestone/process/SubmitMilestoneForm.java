@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The form with which the director submits a milestone: a summary, key points and risks for the council. */
-public record SubmitMilestoneForm(
+record SubmitMilestoneForm(
         String summary,
         String request,
         @Nullable List<Point> keyPoints,

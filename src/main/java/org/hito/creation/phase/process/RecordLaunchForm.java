@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The form that records the initiative's official public launch. */
-public record RecordLaunchForm(
+record RecordLaunchForm(
         LocalDate launchedOn,
         String place,
         @Nullable BigDecimal invited,

@@ -6,7 +6,7 @@ import org.hito.organisation.register.ActorKind;
 import org.jspecify.annotations.Nullable;
 
 /** The form that assesses the institutions around the cluster and their capacities. */
-public record AssessInstitutionsForm(
+record AssessInstitutionsForm(
         List<Row> institutions,
         @Nullable List<Gap> institutionGaps,
         @Nullable String institutionalReadiness,

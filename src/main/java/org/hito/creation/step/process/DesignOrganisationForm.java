@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The form that designs the initiative's organisation: advisory council, director, team, working groups and resources. */
-public record DesignOrganisationForm(
+record DesignOrganisationForm(
         List<Seat> advisorySeats,
         String directorName,
         List<String> directorProfile,

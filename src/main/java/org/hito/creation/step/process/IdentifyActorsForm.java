@@ -7,7 +7,7 @@ import org.hito.organisation.register.FirmSize;
 import org.jspecify.annotations.Nullable;
 
 /** The form that lists the organisations that should take part in the initiative. */
-public record IdentifyActorsForm(List<Row> actors, @Nullable String missingActors) {
+record IdentifyActorsForm(List<Row> actors, @Nullable String missingActors) {
 
     record Row(
             String name,

@@ -9,7 +9,7 @@ import org.hito.organisation.register.FirmSize;
 import org.jspecify.annotations.Nullable;
 
 /** The form that lists the beneficiary firms and further participants that join. */
-public record LinkBeneficiariesForm(
+record LinkBeneficiariesForm(
         List<Firm> beneficiaries,
         @Nullable List<Joined> actors,
         @Nullable BigDecimal firmGoal,

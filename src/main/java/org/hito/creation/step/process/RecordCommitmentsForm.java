@@ -7,7 +7,7 @@ import org.hito.organisation.register.CommitmentKind;
 import org.jspecify.annotations.Nullable;
 
 /** The form that records participants' commitments and the bottlenecks that they report. */
-public record RecordCommitmentsForm(
+record RecordCommitmentsForm(
         List<Row> commitments,
         @Nullable List<Bottleneck> bottlenecks,
         @Nullable String firmCommitment,

@@ -8,7 +8,7 @@ import org.hito.finance.contribution.ContributionStatus;
 import org.jspecify.annotations.Nullable;
 
 /** The form that records the cash and in-kind resources with which the initiative will run and continue. */
-public record SecureResourcesForm(
+record SecureResourcesForm(
         @Nullable List<Cash> cash,
         @Nullable List<InKind> inKind,
         BigDecimal yearlyBudget,

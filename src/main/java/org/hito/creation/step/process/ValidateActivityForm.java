@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The form that records the opinions of experts and business people on the chosen economic activity. */
-public record ValidateActivityForm(
+record ValidateActivityForm(
         List<Expert> experts,
         List<BusinessPerson> businessPeople,
         Answer activityValidated,

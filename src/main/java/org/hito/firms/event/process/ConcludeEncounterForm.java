@@ -1,7 +1,7 @@
 package org.hito.firms.event.process;
 
 /** The form data on how a firm event went, or why it did not take place. */
-public record ConcludeEncounterForm(Held held, String summary) {
+record ConcludeEncounterForm(Held held, String summary) {
 
     enum Held {
         YES,

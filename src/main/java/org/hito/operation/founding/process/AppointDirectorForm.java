@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The form for a director's term of office. */
-public record AppointDirectorForm(
+record AppointDirectorForm(
         @Nullable String director,
         List<String> profile,
         LocalDate since,

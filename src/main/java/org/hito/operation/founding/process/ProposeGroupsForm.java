@@ -5,7 +5,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** The working groups to form. Empty if the designed ones are no longer wanted. */
-public record ProposeGroupsForm(@Nullable List<Row> groups) {
+record ProposeGroupsForm(@Nullable List<Row> groups) {
 
     record Row(String theme, String purpose, List<UUID> members) {}
 }

@@ -10,7 +10,7 @@ import org.hito.operation.plan.YearAction;
 import org.jspecify.annotations.Nullable;
 
 /** The form for an annual plan: its goal and actions. */
-public record PlanYearForm(String goal, List<Row> actions) {
+record PlanYearForm(String goal, List<Row> actions) {
 
     record Row(
             StrategicAxis axis,

@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The progress of each action, and a short summary of the quarter. */
-public record ReportQuarterForm(@Nullable List<Row> actions, String summary, @Nullable List<String> evidence) {
+record ReportQuarterForm(@Nullable List<Row> actions, String summary, @Nullable List<String> evidence) {
 
     record Row(@Nullable String name, int progress, @Nullable String note) {}
 }

@@ -1,4 +1,4 @@
 package org.hito.operation.year.process;
 
 /** The summary of the annual report for the council. */
-public record ReportYearForm(String summary) {}
+record ReportYearForm(String summary) {}

@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The ratings of the eight factors that sustain an initiative (Q15), in order. */
-public record ReviewFactorsForm(List<Row> factors) {
+record ReviewFactorsForm(List<Row> factors) {
 
     record Row(@Nullable String factor, @Nullable String before, String rating, String evidence) {}
 }

@@ -3,7 +3,7 @@ package org.hito.organisation.enrolment.process;
 import org.jspecify.annotations.Nullable;
 
 /** The form on which the director admits or declines a firm. */
-public record DecideEnrolmentForm(
+record DecideEnrolmentForm(
         @Nullable String firm,
         @Nullable String place,
         @Nullable String why,

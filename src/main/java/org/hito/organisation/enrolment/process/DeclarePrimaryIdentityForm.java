@@ -3,4 +3,4 @@ package org.hito.organisation.enrolment.process;
 import org.jspecify.annotations.Nullable;
 
 /** The form that declares which of two initiatives is a firm's primary one. */
-public record DeclarePrimaryIdentityForm(@Nullable String firm, String primaryInitiative, String fit) {}
+record DeclarePrimaryIdentityForm(@Nullable String firm, String primaryInitiative, String fit) {}

@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The director's answers to a project's scope flags. */
-public record AnswerScopeFlagsForm(List<Row> flags) {
+record AnswerScopeFlagsForm(List<Row> flags) {
 
     record Row(@Nullable String rule, @Nullable String flag, String answer) {}
 }

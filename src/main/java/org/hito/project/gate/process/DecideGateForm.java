@@ -5,5 +5,5 @@ import org.hito.project.register.GateOutcome;
 import org.jspecify.annotations.Nullable;
 
 /** The form data of a decision at a gate. */
-public record DecideGateForm(@Nullable String findings, GateOutcome decision, @Nullable LocalDate until, String grounds)
+record DecideGateForm(@Nullable String findings, GateOutcome decision, @Nullable LocalDate until, String grounds)
         implements GateForm {}

@@ -3,4 +3,4 @@ package org.hito.project.gate.process;
 import org.jspecify.annotations.Nullable;
 
 /** The form data for resuming a project that is on hold. */
-public record ResumeProjectForm(@Nullable String held, String grounds) {}
+record ResumeProjectForm(@Nullable String held, String grounds) {}

@@ -14,7 +14,7 @@ import org.hito.project.register.PromisedContribution;
 import org.jspecify.annotations.Nullable;
 
 /** The form data for formulating a project: deliverables, budget, contributions and partners. */
-public record FormulateProjectForm(
+record FormulateProjectForm(
         String objective,
         List<DeliverableRow> deliverables,
         @Nullable List<PartRow> executionParts,

@@ -7,7 +7,7 @@ import org.hito.project.register.Deliverable;
 import org.jspecify.annotations.Nullable;
 
 /** The form data of a progress report at the end of an execution cycle. */
-public record ReportProgressForm(
+record ReportProgressForm(
         List<Row> deliverables,
         boolean spendingRecorded,
         String schedule,

@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The form data of a project's final report: measured results and lessons learnt. */
-public record ReportResultsForm(
+record ReportResultsForm(
         List<Row> results,
         String lessons,
         String continuation,

@@ -6,7 +6,7 @@ import org.hito.project.proposal.ProposeProjectForm;
 import org.hito.project.register.Intervention;
 
 /** The form data for revising a project idea that a gate sent back. */
-public record ReviseIdeaForm(
+record ReviseIdeaForm(
         String changes,
         String summary,
         String targetPublic,

@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The form data of a project screening: mandatory criteria, weighted ratings and scope questions. */
-public record ScreenProjectForm(
+record ScreenProjectForm(
         boolean answersBottleneck,
         boolean severalFirms,
         boolean eligibleFirms,
